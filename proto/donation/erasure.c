@@ -99,6 +99,13 @@ static Trac__Sensitivity find_sensitivity(const struct donation *p, const struct
 	return own.sensitivity > listed.sensitivity ? own.sensitivity : listed.sensitivity;
 }
 
+/* A device that came without a disk had none of the donor's data, whatever was fitted later. */
+static bool is_only_workshops_disk(const struct donation *p, const struct medium_fact *m)
+{
+	return !p->choice.for_next && m->disk->is_fitted && !m->life->original_disks && !m->left_at
+	       && data_is_gone(medium_data(m));
+}
+
 /* A disk that went back to the donor is neither erased nor exposed. */
 static void judge_disks(const struct donation *p, const struct media_facts *media,
 			struct donor_device *d)
@@ -114,7 +121,7 @@ static void judge_disks(const struct donation *p, const struct media_facts *medi
 		if (!p->choice.for_next && medium_is_short(m, d->sensitivity))
 			d->trouble |= TROUBLE_LEVEL;
 		d->caveats |= find_disk_caveats(m, &disk, d->sensitivity);
-		d->has_disk |= !disk.is_back;
+		d->has_disk |= !disk.is_back && !is_only_workshops_disk(p, m);
 		d->disks_erased += disk.data == DATA_ERASED || disk.data == DATA_DESTROYED;
 		d->disks_back += disk.is_back;
 		d->disks_new += disk.data == DATA_NO_MEDIUM && !disk.is_back;

@@ -18,9 +18,10 @@ struct pass {
 	struct stay_mentions *stay;
 	struct disk_group *group; /* the result of sentence 3 */
 	struct disk_group *disk;  /* a copy, in which the other sentences join groups */
+	uint32_t first_fitting;   /* a mention, or NO_MENTION */
 	bool is_too_long;
 	bool has_move;        /* The stay has a removal or a fitting. */
-	bool has_early_spare; /* A spare is recorded before its fitting, whose date is thus wrong. */
+	bool has_early_spare; /* A spare is recorded before its fitting, which was typed late. */
 	bool has_further_disk; /* It is neither the disk of the arrival nor a fitted one. */
 	bool is_repeated;
 
@@ -67,10 +68,16 @@ static bool may_follow_move(const struct pass *p, uint32_t at)
 
 /* --- sentence 2: the disk of the arrival --- */
 
+/* Returns true if the removal of a disk is recorded before any fitting. */
+static bool is_removed_first(const struct pass *p, uint32_t at)
+{
+	return p->group[at].first_removal < p->first_fitting;
+}
+
 static bool may_be_fitted(const struct pass *p, uint32_t at)
 {
 	const struct mention *m = p->stay->at;
-	const bool may_be_early_spare = p->has_early_spare && !mention_states(&m[at], FACT_TAKEN);
+	const bool may_be_early_spare = p->has_early_spare && !is_removed_first(p, at);
 	if (p->group[at].traits.is_spare)
 		return true;
 	if (!p->is_after_fitting && !may_be_early_spare && !is_unordered(p, at, mention_is_fitting))
@@ -471,13 +478,17 @@ static void find_contested(struct pass *p)
 
 void match_disks(struct stay_mentions *stay)
 {
-	struct pass p = { .stay = stay, .is_too_long = stay->count > COMPARED_MAX };
+	struct pass p = { .stay = stay,
+			  .first_fitting = NO_MENTION,
+			  .is_too_long = stay->count > COMPARED_MAX };
 	p.group = calloc(stay->count, 2 * sizeof *p.group);
 	p.disk = p.group + stay->count;
 	disk_groups_find(stay, p.group);
 	for (uint32_t i = 0; i < stay->count; i++) {
 		const struct mention *m = &stay->at[i];
 		p.has_move |= is_move(m);
+		if (p.first_fitting == NO_MENTION && mention_is_fitting(m))
+			p.first_fitting = i;
 		p.has_early_spare |= m->fact && !mention_is_fitting(m) && p.group[i].same_as == i
 				     && p.group[i].traits.is_spare;
 	}

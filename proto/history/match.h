@@ -24,7 +24,7 @@ struct disk_traits {
 	uint32_t number; /* equal for equal serial numbers, or NO_NUMBER */
 	struct looks looks;
 	const struct life_input *removal;     /* NULL while the disk may be in the device */
-	/* These events may be of any device or of none, and may follow the stay. Each may be NULL. */
+	/* These events may be NULL, of any device or of none, and later than the stay. */
 	const struct life_input *first_record, *last_use, *destruction;
 	bool is_original;                     /* The device had the disk at its first arrival. */
 	bool is_displaced;       /* A fitting of an earlier stay may have replaced the disk. */
@@ -47,7 +47,7 @@ struct mention {
 	uint32_t entry;       /* NO_MENTION if the mention is about no disk in particular */
 	uint32_t leaves_with; /* an entry that counts as removed too (sentence 6), or NO_MENTION */
 	bool is_original;
-	bool is_by_elimination; /* It is the original only because it differs from the fitted disks. */
+	bool is_by_elimination; /* It is original only as it differs from the fitted disks. */
 	bool may_be_duplicate; /* The disk may be that of an earlier entry. */
 };
 

@@ -157,7 +157,6 @@ const HISTORIES = [
 		nwipe(11, OLD)
 		await fit(12, [OUT, "aucun"], [IN, "neuf"])
 	}],
-	// The donor's result also covers a used disk of unknown origin.
 	["no disk, fit a used one, typed wipe", 1, "erased", async () => {
 		await receive("sans disque")
 		await fit(11, [IN, "d'occasion"])

@@ -29,6 +29,15 @@ static const char *find_placeholder(const struct disk_entry *d)
 	return d->place == DISK_REMOVED ? event_placeholder(d->moved_by->event) : NULL;
 }
 
+static bool has_number(const struct life_input *at, unsigned position)
+{
+	struct fact fact[FACTS_MAX];
+	const struct fact *f = &fact[position];
+	if (position >= event_facts(at->event, fact))
+		return false;
+	return f->medium ? f->medium->serial || medium_wwn(f->medium) : f->part && f->part->serial;
+}
+
 static struct form_disk make_choice(const struct life *l, const struct disk_entry *d)
 {
 	struct form_disk choice = {
@@ -44,8 +53,9 @@ static struct form_disk make_choice(const struct life *l, const struct disk_entr
 		.is_original = disk_is_cited_as_original(l, d),
 		.position = d->position,
 	};
-	const Trac__Medium *wiped = d->by ? event_medium(d->by->input->event) : NULL;
-	choice.is_wipe_unnamed = wiped && !wiped->serial && !medium_wwn(wiped);
+	choice.has_unnamed_record = d->serial
+				    && ((d->by && !has_number(d->by->input, 0))
+					|| (d->is_fitted && !has_number(d->opened, d->position)));
 	struct buffer name = { .max = TEXT_MAX };
 	disk_write_name(l, d, lang_is_french(), &name);
 	snprintf(choice.name, sizeof choice.name, "%s", text_end(&name));
@@ -100,10 +110,7 @@ int form_add_placeholder(struct form *form, const char *prefix, const struct for
 {
 	char wwn[TEXT_MAX + 1];
 	const uint64_t seed = d ? hash_text(d->entry) + d->position : hash_text(form->query);
-	const uint64_t hash = hash_number(seed + form->known.mark);
-	/* The letters keep the filter for names from taking the digits for a telephone number. */
-	snprintf(wwn, sizeof wwn, "%s%05uX%05uX%05u", prefix, (uint16_t)hash,
-		 (uint16_t)(hash >> 16), (uint16_t)(hash >> 32));
+	wwn_write_placeholder(prefix, seed + form->known.mark, wwn);
 	return add_absent(&form->event, "medium.wwn", wwn, f);
 }
 
@@ -145,6 +152,9 @@ int form_cite_disk(struct form *form, const struct form_disk *d, struct fault *f
 					 d->serial);
 		if (add_absent(event, d->is_wwn ? "medium.wwn" : "medium.serial", d->serial, f) < 0)
 			return -1;
+		/* Naming a listed disk confirms its records, which its number would not do. */
+		if (d->has_unnamed_record && form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED)
+			return form_cite_entry(form, d, f);
 		/* After a departure, the number alone would mean that the device is back. */
 		if (d->place == DISK_INSIDE
 		    || !(state_has_left(form->known.status.state) || form_is_elsewhere(form)))

@@ -428,10 +428,6 @@ static int answer_own_disk(struct form *form, enum disk_ask ask, struct disk_ans
 {
 	if (add_serial(form, a.serial, f) < 0)
 		return -1;
-	/* The user has seen the wipe beside the choice. The number alone would not confirm it. */
-	if (a.disk && a.has_word && ask == DISK_ASK_OUT && a.disk->is_wipe_unnamed
-	    && form_cite_entry(form, a.disk, f) < 0)
-		return -1;
 	if (a.disk)
 		return form_cite_disk(form, a.disk, f);
 	if (ask == DISK_ASK_OUT && a.general && !strcmp(a.general, DISK_ANOTHER))

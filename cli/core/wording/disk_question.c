@@ -157,7 +157,9 @@ static const struct life_line *cite_from_later(const struct life *l, const struc
 static bool cite_disk(const struct life *l, const struct life_line *line,
 		      const struct disk_entry *d, struct fields *out)
 {
-	if (disk_is_cited_as_original(l, d))
+	/* "Another disk" differs from the original, even if it has turned out to be the first. */
+	const bool is_other = d->opened && medium_is_other_disk(event_medium(d->opened->event));
+	if (disk_is_cited_as_original(l, d) && !is_other)
 		add_change(out, "medium.original", "yes");
 	else if (can_cite(line->input, d->opened))
 		add_citation(out, d->opened, d->position);

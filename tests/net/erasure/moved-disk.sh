@@ -65,7 +65,26 @@ is_handed_over; certified 1
 device laptop; on 11 wiped result=failure; change 12 part=new; on 13 disk_destroyed disk=original
 is_handed_over; certified 1
 
-say "without that answer, only the certificate waits"
+say "an answer confirms the records of its disk that have no number"
+device laptop; on 10 identified medium="$OLD:hdd"; on 11 wiped; change 12 old_disk="$OLD" part=new
+is_handed_over; certified 1
+device laptop; nwipe 11 "$OLD"; change 12 old_disk="$OLD" part=used; nwipe 13 "$NEW" failed
+change 14 old_disk="$NEW" part=new
+is_handed_over; certified 1
+
+say "a late change follows a typed wipe of the old disk, and one answer gives it that wipe"
+device laptop; on 11 wiped; nwipe 12 "$NEW"; change 13 old_disk=another part=used disk="$NEW"
+is_handed_over; certified 0
+read -ra words < <(trac shop show "$PC" | sed -n '/came with/{s/#.*//; s/^ *trac edit //p}')
+exits 0 trac shop edit "${words[@]}"
+certified 1
+
+say "a device that came without a disk has none for its donor"
+device laptop; on 10 identified no_medium=yes; on 11 upgraded component=disk part=used; on 12 wiped
+is_handed_over; certified 0
+assert_json "all(.devices[]; .device != \"$PC\")" trac shop reassess --json
+
+say "if a script does not name the disk, only the certificate waits"
 device laptop; nwipe 11 "$OLD"; change 12 part=new
 is_handed_over; certified 0
 device laptop; nwipe 11 "$OLD"; change 12 part=used; nwipe 13 "$NEW"
