@@ -47,6 +47,21 @@ static void print_task(const struct brief *b, const struct life *l, const struct
 	}
 }
 
+/* A number with a citation, and a placeholder, have a short form that fits on the line. */
+static void write_changes(const struct disk_entry *d, const struct fields *changes,
+			  struct buffer *text)
+{
+	char value[SHELL_WORD_MAX];
+	if (d->serial ? changes->count > 1 : fields_value(changes, "medium.wwn") != NULL) {
+		write_format(text, " disk=%s",
+			     d->serial ? safe(shell_word(d->serial, value)) : "another");
+		return;
+	}
+	for (const struct field *c = changes->at; c < changes->at + changes->count; c++)
+		write_format(text, " %s=%s", c->name,
+			     *c->value ? safe(shell_word(c->value, value)) : "");
+}
+
 /* Writes the command that states the disk of an event, or returns false if there is none. */
 static bool write_answer(const struct brief *b, const struct life *l, const struct life_line *line,
 			 const struct disk_entry *d, struct buffer *text)
@@ -58,9 +73,7 @@ static bool write_answer(const struct brief *b, const struct life *l, const stru
 	if (edited) {
 		bundle_reference(view_entry(b->view, edited), reference);
 		write_format(text, "  trac edit %s", safe(reference));
-		for (const struct field *c = changes.at; c < changes.at + changes.count; c++)
-			write_format(text, " %s=%s", c->name,
-				     *c->value ? safe(shell_word(c->value, value)) : "");
+		write_changes(d, &changes, text);
 		fields_clear(&changes);
 		return true;
 	}
