@@ -158,7 +158,7 @@ static uint32_t find_cited(const struct account *a, const struct shelf *s, const
 			e = shelf_arrival_entry(s, r->life);
 		else if (m->source == MENTION_EARLIER)
 			e = s->item[a->item[i]].entry;
-		else
+		else if (m->fact->kind != FACT_EMPTY)
 			e = (struct census_entry){ m->input, .position = m->fact->position };
 		if (census_is_cited(r->fact.medium, e.opened, e.position))
 			return i;

@@ -6,6 +6,8 @@
 
 /* At most this many disks of a device are listed after they have gone into other devices. */
 #define MOVED_ON_MAX 4
+/* The first number of an entry is sought in this many mentions, which bounds the work. */
+#define OPENING_SEARCH_MAX 64
 
 /* --- one entry --- */
 
@@ -17,11 +19,13 @@ static uint32_t find_arrival_entry(const struct account *a)
 }
 
 /* Returns the record by which others cite an entry, or NULL. That is its first record, but one
- * with a number is preferred to an inventory or a failure without, which may be of a twin. */
+ * with a number is preferred to an inventory or a failure without, which may be of a similar disk. */
 static const struct mention *find_opening(const struct stay_mentions *stay, uint32_t entry)
 {
 	const struct mention *first = NULL;
 	for (const struct mention *m = stay->at + entry; m < stay->at + stay->count; m++) {
+		if (first && m - first > OPENING_SEARCH_MAX)
+			break;
 		if (!m->fact || m->entry != entry)
 			continue;
 		if (m->traits.number != NO_NUMBER

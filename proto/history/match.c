@@ -19,11 +19,11 @@ struct pass {
 	struct disk_group *group; /* the result of sentence 3 */
 	struct disk_group *disk;  /* a copy, in which the other sentences join groups */
 	uint32_t first_fitting;   /* a mention, or NO_MENTION */
-	bool is_too_long;
+	bool is_too_long;         /* The stay exceeds COMPARED_MAX. */
 	bool has_move;        /* The stay has a removal or a fitting. */
 	bool has_early_spare; /* A spare is recorded before its fitting, which was typed late. */
 	bool has_further_disk; /* It is neither the disk of the arrival nor a fitted one. */
-	bool is_repeated;
+	bool is_repeated;      /* Sentence 4 now applies only until a disk moves. */
 
 	bool is_after_move, is_after_fitting; /* of the current record */
 	unsigned unmatched; /* the disks of the current inventory that have got no entry */
@@ -155,6 +155,7 @@ static bool is_at_hand(const struct disk_group *d, const struct mention *m)
 	return event_disk_recipient(removal->event) || !strcmp(removal->author, m->input->author);
 }
 
+/* Returns true if nothing but its description could rule the disk out for the record. */
 static bool could_mean(const struct pass *p, uint32_t at, const struct disk_group *d)
 {
 	const struct mention *m = &p->stay->at[at];
@@ -174,6 +175,7 @@ static bool could_mean(const struct pass *p, uint32_t at, const struct disk_grou
 	return mention_states(m, FACT_TAKEN) ? !d->traits.is_retired : is_at_hand(d, m);
 }
 
+/* The storage of a phone is built in, so a record need not agree with it. */
 static struct possible find_possible(const struct pass *p, uint32_t at, bool ignores_looks)
 {
 	const struct disk_group *own = &p->disk[at];
@@ -288,6 +290,7 @@ static uint32_t drop_wipe(struct pass *p, uint32_t at, const struct possible *po
 	return NO_MENTION;
 }
 
+/* Returns true for a wipe that has no number, no citation and no disk of its own. */
 static bool is_bare_wipe(const struct pass *p, uint32_t at)
 {
 	return mention_is_wipe(&p->stay->at[at]) && !p->group[at].is_identified
@@ -300,7 +303,8 @@ static uint32_t match_group(struct pass *p, uint32_t at)
 	const struct mention *m = &p->stay->at[at];
 	const struct disk_group *own = &p->disk[at];
 	const bool is_removal = mention_states(m, FACT_TAKEN);
-	const uint32_t original = own->cites_original ? find_original(p, at) : NO_MENTION;
+	const bool may_be_original = own->cites_original && !mention_states(m, FACT_NEW);
+	const uint32_t original = may_be_original ? find_original(p, at) : NO_MENTION;
 	if (original != NO_MENTION)
 		return disk_groups_join(p->disk, original, at);
 	if (mention_is_fitting(m))
@@ -347,6 +351,7 @@ static uint32_t match_found_again(struct pass *p, uint32_t at, uint32_t named)
 
 /* --- the pass --- */
 
+/* Updates the place and the state of a disk after a record about it. */
 static void apply_record(struct disk_group *d, const struct mention *m)
 {
 	d->last = m->input;
@@ -386,7 +391,7 @@ static void match_record(struct pass *p, uint32_t at)
 	uint32_t found = disk_group_of(p->disk, at);
 	const struct disk_group *named = &p->disk[found];
 	if (mention_states(m, FACT_EMPTY)) {
-		for (struct disk_group *d = p->disk; d < p->disk + at; d++)
+		for (struct disk_group *d = p->disk; d < p->disk + at && !p->is_too_long; d++)
 			d->traits.removal = d->traits.removal ? d->traits.removal : m->input;
 		found = NO_MENTION;
 	} else if (found == at) {

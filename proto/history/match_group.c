@@ -115,7 +115,7 @@ static void find_early_spares(const struct stay_mentions *stay, struct disk_grou
 	}
 }
 
-/* A citation that contradicts a number is ignored. */
+/* A citation is ignored if it contradicts a number, or calls the disk of the arrival new. */
 void disk_groups_find(const struct stay_mentions *stay, struct disk_group *all)
 {
 	for (uint32_t i = 0; i < stay->count; i++) {
@@ -125,6 +125,9 @@ void disk_groups_find(const struct stay_mentions *stay, struct disk_group *all)
 		if (m->namesake != NO_MENTION)
 			own = disk_groups_join(all, disk_group_of(all, m->namesake), own);
 		const uint32_t cited = disk_group_of(all, m->cited);
+		if (cited == 0 && stay->at->source == MENTION_ARRIVAL
+		    && mention_states(&stay->at[own], FACT_NEW))
+			continue;
 		if (cited != NO_MENTION && cited != own
 		    && !disk_numbers_differ(&all[cited], &all[own]))
 			disk_groups_join(all, cited, own);
