@@ -31,7 +31,7 @@ printf '%s\n' 5CG8123ABD HP '' '' '' '' portable 5CG8123ABD '' '' HP 840 S4EUNX0
 	LANGUAGE=fr trac alpha scan >"$WORK/scan" || fail "$(cat "$WORK/scan")"
 said() { grep -q -- "$1" "$WORK/scan" || fail "not said: $1; but: $(cat "$WORK/scan")"; }
 said "jamais effacé"
-said 'effacement (S4EUNX0M715, type inconnu, simple (clear), réécriture, inconnu, complète, réussi)'
+said 'effacement (type inconnu, simple (clear), réécriture, inconnu, complète, réussi)'
 said 'déclaré reconditionné (6.mois)'
 said 'appareil remis (vente solidaire, 120,00.€, bénéficiaire, ménage modeste, 31)'
 said '8 événements enregistrés'
