@@ -13,6 +13,8 @@ UNTRUE = 'the answers would describe another device, disk or earlier event than 
 NEEDED_LATER = 'a later step would have been impossible without this one, or with it'
 HIDDEN_DISK = "a second disk that is first recorded after a return is taken for the user's"
 OVERLOOKED = 'no rule can see a disk that nobody has recorded, so it must not leave unnoticed'
+WIPE_MISREAD = ('a late change leaves an earlier wipe without a number open, which needs a further'
+                ' answer (tests/net/erasure/moved-disk.sh)')
 NOT_NEW = 'a disk that a report shows unwiped before the date of its fitting is not taken for new'
 ONE_STORAGE = 'the storage of a phone is built in'
 NO_REPORT = 'a wipe log cannot name a disk that has no serial number'

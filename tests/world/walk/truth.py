@@ -474,6 +474,9 @@ class World:
             return why.UNTRUE
         if {'unread', 'unsure', 'log'} & set(said) and not self.is_plain(thing):
             return why.MISTAKE_FIRST
+        if step.act == 'disk_changed' and said['medium.serial'] in said.get('log', {}) and (
+                self.disks[old].is_numberless and self.disks[old].is_known):
+            return why.WIPE_MISREAD
         outcome = said.get('log', {}).get(said['medium.serial'], 'good')
         if said.get('part') == 'new' and outcome != 'good':
             return why.NOT_NEW
