@@ -112,10 +112,15 @@ bool order_is_certain(const struct life_input *a, const struct life_input *b)
 	return a == b || are_comparable || event_day(a->event) != event_day(b->event);
 }
 
+/* Events that a wrong clock has moved to the same time keep the order of their dates. */
+static bool loses_tie(const struct life_input *i)
+{
+	return !i->early_ms && first_place(i->event) != i->event->time_ms;
+}
+
 int day_order_compare_ties(const struct life_input *a, const struct life_input *b)
 {
-	const int c = (first_place(a->event) != a->event->time_ms)
-		      - (first_place(b->event) != b->event->time_ms);
+	const int c = loses_tie(a) - loses_tie(b);
 	return c ? c : order_compare_dates(a, b);
 }
 
