@@ -363,7 +363,8 @@ int form_find_disk_answer(const struct form *form, const struct fields *answers,
 
 static int add_serial(struct form *form, const char *serial, struct fault *f)
 {
-	if (!*serial || fields_value(&form->event, "medium.serial"))
+	const char *given = fields_value(&form->event, "medium.serial");
+	if (!*serial || (given && form_disk_same(given, serial)))
 		return 0;
 	if (form_looks_like_disk_word(serial))
 		return form_refuse_unlisted_disk(form, serial, f);
@@ -374,6 +375,11 @@ static int add_serial(struct form *form, const char *serial, struct fault *f)
 		       < 0
 	    || form_check_serial(&form->known, "medium.serial", serial, f) < 0)
 		return -1;
+	if (given)
+		return fault_set(f, FAULT_INPUT,
+				 "that disk has the serial number %s. Check the number, or "
+				 "choose another disk",
+				 safe(given));
 	if (is_repair(form))
 		return fields_say(&form->event, f, "installed.component", "disk",
 				  "installed.serial", serial, NULL);
