@@ -118,7 +118,7 @@ say "the certificate of the town, and its workbook"
 LANGUAGE=fr trac alpha proof --donor $TOWN --year "$year" --out "$WORK/town" --xlsx >"$WORK/made"
 pdftotext -raw "$WORK/town/"*.pdf "$WORK/said"
 same "the certificate" '21 annoncés par le donateur 20 arrivés'
-same "the certificate" '16 effacés'
+same "the certificate" '16 enregistrés comme effacés'
 same "the certificate" '14 réemployés ou disponibles'
 same "the certificate" '18 sur 21 annoncés, et 2 autres'
 same "the certificate" 'Remis pour un nouvel usage 12 Prêts, à l'
