@@ -71,6 +71,7 @@ struct talk {
 	unsigned warned;                   /* tag of a kind that was refused once */
 	unsigned step, answers;
 	bool repeats;                      /* the event before; what = may not answer was asked */
+	bool has_omitted_disk; /* A pipe has left the serial number of the only disk empty. */
 	struct talk_answer answer[64];
 
 	enum talk_want then;               /* after WANT_ALIKE */

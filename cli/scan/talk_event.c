@@ -66,10 +66,30 @@ static bool is_for_people(const struct form_step *step)
 	       || !strcmp(step->field, ANSWER_OLD_DISK);
 }
 
+/* Released versions answered an empty line with the number of the device's only disk, and then asked
+ * for its type and size. A pipe still gets those questions, but no number is recorded. */
+static bool had_default_disk(const struct talk *s, const struct form_step *step)
+{
+	const struct form_storage *storage = &s->form.known.storage;
+	return !s->is_typed && !strcmp(step->of, "identified")
+	       && !strcmp(step->field, "medium.serial") && storage->disks == 1
+	       && !storage->disk->is_unnamed && storage->disk->place == DISK_INSIDE
+	       && storage->disk->data != DATA_DESTROYED;
+}
+
+static bool describes_unnamed_disk(const struct talk *s, const struct form_step *step)
+{
+	return s->has_omitted_disk
+	       && (!strcmp(step->field, "medium.type")
+		   || !strcmp(step->field, "medium.capacity_bytes"));
+}
+
 static bool is_due(const struct talk *s, const struct form_step *step)
 {
 	const bool is_open = form_step_applies(step, &s->form.event)
 			     && !fields_value(&s->form.event, step->field);
+	if (describes_unnamed_disk(s, step))
+		return !fields_value(&s->form.event, step->field);
 	if (!strcmp(step->field, "to_owner"))
 		return is_open && talk_asks_hand_back(s);
 	if (!strcmp(step->field, "agreement")) /* a terminal has the option --agreement */
@@ -126,14 +146,10 @@ const char *talk_last(const struct talk *s, const struct form_step *step)
 const char *talk_default(const struct talk *s, const struct form_step *step)
 {
 	const char *known = form_known_answer(&s->form, step), *last = talk_last(s, step);
-	const struct form_storage *storage = &s->form.known.storage;
+	if (describes_unnamed_disk(s, step))
+		return NULL;
 	if (known)
 		return known;
-	/* Without this default, a pipe would miss the next two questions. */
-	if (!s->is_typed && !strcmp(step->of, "identified") && !strcmp(step->field, "medium.serial")
-	    && storage->disks == 1 && !storage->disk->is_unnamed
-	    && storage->disk->place == DISK_INSIDE && storage->disk->data != DATA_DESTROYED)
-		return storage->disk->serial;
 	if ((s->is_typed && step->is_spoken) || is_wiped_type(s, step->field))
 		return NULL;
 	if (last && *last)
@@ -190,10 +206,12 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 	if (!strcmp(step->field, "failed"))
 		return take_test(s, name, line, skip, f);
 	if (skip || (!*line && !by)) {
-		const bool may_skip = (skip && step->may_be_unstated)
+		const bool may_skip =
+			(skip && step->may_be_unstated) || describes_unnamed_disk(s, step)
 			|| (s->is_typed ? form_is_optional(&s->form, step) : step->optional);
 		if (!may_skip || talk_needs_disk(s, step->field))
 			return refuse_empty(s, step, f);
+		s->has_omitted_disk |= !skip && had_default_disk(s, step);
 		talk_remember(s, name, "");
 		return 0;
 	}
@@ -297,7 +315,7 @@ void talk_drop_event(struct talk *s)
 	fields_clear(&s->form.removal);
 	s->form.asked = NULL;
 	s->answers = s->step = 0;
-	s->repeats = false;
+	s->repeats = s->has_omitted_disk = false;
 }
 
 void talk_drop_device(struct talk *s)
