@@ -34,10 +34,9 @@ ORDER_OF_LOG = ('the order of recording decides between the events of one day, a
 
 
 def depends_on_record(step, mistakes):
-    """An arrival copies the agreement of an announcement that an undo has opened again. A
-    description confirms the disk that the dialogue proposes from the records."""
+    """An arrival copies the agreement of an announcement that an undo has opened again."""
     is_reopened = step.thing in mistakes and mistakes[step.thing].answers['kind'] == 'withdrawn'
-    return (step.act in ('replacement', 'handed_back', 'edited', 'confirmed', 'described')
+    return (step.act in ('replacement', 'handed_back', 'edited', 'confirmed')
             or (step.act == 'received' and is_reopened))
 
 
