@@ -18,8 +18,8 @@ static uint32_t find_arrival_entry(const struct account *a)
 	return a->stay.count > 0 && first->source == MENTION_ARRIVAL ? first->entry : NO_MENTION;
 }
 
-/* Returns the record by which others cite an entry, or NULL. That is its first record, but one
- * with a number is preferred to an inventory or a failure without, which may be of a similar disk. */
+/* Returns the record by which others cite an entry, or NULL. That is its first record. One with a
+ * number is preferred to an inventory or a failure without, which may be of a similar disk. */
 static const struct mention *find_opening(const struct stay_mentions *stay, uint32_t entry)
 {
 	const struct mention *first = NULL;

@@ -20,8 +20,8 @@ struct pass {
 	struct disk_group *disk;  /* a copy, in which the other sentences join groups */
 	uint32_t first_fitting;   /* a mention, or NO_MENTION */
 	bool is_too_long;         /* The stay exceeds COMPARED_MAX. */
-	bool has_move;        /* The stay has a removal or a fitting. */
-	bool has_early_spare; /* A spare is recorded before its fitting, which was typed late. */
+	bool has_move;            /* The stay has a removal or a fitting. */
+	bool has_early_spare;  /* A spare is recorded before its fitting, which was typed late. */
 	bool has_further_disk; /* It is neither the disk of the arrival nor a fitted one. */
 	bool is_repeated;      /* Sentence 4 now applies only until a disk moves. */
 

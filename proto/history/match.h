@@ -23,10 +23,10 @@ enum mention_source {
 struct disk_traits {
 	uint32_t number; /* equal for equal serial numbers, or NO_NUMBER */
 	struct looks looks;
-	const struct life_input *removal;     /* NULL while the disk may be in the device */
+	const struct life_input *removal; /* NULL while the disk may be in the device */
 	/* These events may be NULL, of any device or of none, and later than the stay. */
 	const struct life_input *first_record, *last_use, *destruction;
-	bool is_original;                     /* The device had the disk at its first arrival. */
+	bool is_original;        /* The device had the disk at its first arrival. */
 	bool is_displaced;       /* A fitting of an earlier stay may have replaced the disk. */
 	bool is_in_other_device; /* Before this device leaves, another has its number. */
 	bool has_old_data;       /* It has not been wiped in its earlier stay. */
@@ -48,7 +48,7 @@ struct mention {
 	uint32_t leaves_with; /* an entry that counts as removed too (sentence 6), or NO_MENTION */
 	bool is_original;
 	bool is_by_elimination; /* It is original only as it differs from the fitted disks. */
-	bool may_be_duplicate; /* The disk may be that of an earlier entry. */
+	bool may_be_duplicate;  /* The disk may be that of an earlier entry. */
 };
 
 struct stay_mentions {
@@ -56,8 +56,8 @@ struct stay_mentions {
 	uint32_t count;
 	bool is_first_stay;
 	bool has_unsure_past; /* Some of the earlier entries may be one disk, or destroyed. */
-	bool is_continued; /* The records of a later stay may cite its entries. */
-	bool is_phone;     /* Its storage is built in, however events describe it. */
+	bool is_continued;    /* The records of a later stay may cite its entries. */
+	bool is_phone;        /* Its storage is built in, however events describe it. */
 };
 
 void match_disks(struct stay_mentions *stay);

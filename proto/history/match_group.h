@@ -22,7 +22,7 @@ struct disk_group {
 	const struct life_input *last; /* the latest event about the disk so far */
 	bool is_by_elimination;        /* as in struct mention */
 	bool has_own_disk; /* The first pass has made it a disk, and so does the second. */
-	bool is_contested;             /* It may be the same as a disk that is counted apart. */
+	bool is_contested; /* It may be the same as a disk that is counted apart. */
 };
 
 bool mention_states(const struct mention *m, enum fact_kind kind);

@@ -59,9 +59,9 @@ struct world_disk {
 
 struct world {
 	uint8_t count;
-	uint8_t surprises; /* departures from the assumption that a device comes with one disk */
-	bool has_leaked;   /* A device has left with data. */
-	bool is_outranked; /* A likelier world existed at a loan, or at a late fitting. */
+	uint8_t surprises;    /* departures from the assumption that a device comes with one disk */
+	bool has_leaked;      /* A device has left with data. */
+	bool is_outranked;    /* A likelier world existed at a loan, or at a late fitting. */
 	bool has_late_record; /* A disk has moved, and only a later record shows that. */
 	struct world_disk disk[WORLD_DISKS];
 };

@@ -188,7 +188,8 @@ static void check_disks(const struct batch *b, struct queued_event *one, const s
 	}
 	one->is_tolerated[WARNING_AMBIGUOUS_DISK] = before && candidates < 2;
 	one->is_tolerated[WARNING_OLD_DISK_UNKNOWN] = true;
-	if (is_removal && is_open && !medium_is_other_disk(event_medium(e))) {
+	if (is_removal && is_open && !medium_is_other_disk(event_medium(e))
+	    && !medium_cites_entry(event_medium(e))) {
 		text[WARNING_OLD_DISK_UNKNOWN] = N_(
 			"the removal does not state which disk came out, so that disk counts as not "
 			"wiped: give old_disk=, or run trac show to answer now");

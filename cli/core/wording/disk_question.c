@@ -43,7 +43,7 @@ static bool may_settle(const struct life *l, const struct life_line *line,
 {
 	for (const struct disk_entry *own = l->disk; own < l->disk + l->disk_count; own++) {
 		if (is_record_of(line, own) && may_be_same(own, d)
-		    && (own->may_be_duplicate || !own->serial)
+		    && (own->may_be_duplicate || (!own->serial && own->moved_by != line->input))
 		    && (disk_is_open(own) || disk_is_open(d)))
 			return true;
 	}

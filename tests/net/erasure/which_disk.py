@@ -169,7 +169,7 @@ def check_disk_of_later_event(shop):
     wipe = shop.events('5CG1000005', 'data_erased')[0]['reference']
     assert shop.output('edit', wipe, 'disk=fitted').returncode == 65
     assert donor_data(shop, '5CG1000005') == 'to_erase'
-    shop.trac('edit', wipe, 'disk=original-2')
+    shop.trac('edit', wipe, 'disk=original-3')
     assert donor_data(shop, '5CG1000005') == 'erased'
 
 
