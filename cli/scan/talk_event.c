@@ -66,8 +66,8 @@ static bool is_for_people(const struct form_step *step)
 	       || !strcmp(step->field, ANSWER_OLD_DISK);
 }
 
-/* Released versions answered an empty line with the number of the device's only disk, and then asked
- * for its type and size. A pipe still gets those questions, but no number is recorded. */
+/* Released versions answered an empty line with the number of the only disk, and then asked for its
+ * type and size. A pipe still gets those questions, but no number is recorded. */
 static bool had_default_disk(const struct talk *s, const struct form_step *step)
 {
 	const struct form_storage *storage = &s->form.known.storage;

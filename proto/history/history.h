@@ -137,9 +137,9 @@ struct disk_entry {
 	unsigned position;                 /* of the disk among the facts of that event */
 	bool is_wwn;                       /* `serial` is a WWN. */
 	bool is_original;                  /* The device had the disk at its first arrival. */
-	bool is_by_elimination; /* That follows only from its difference from the fitted disks. */
-	bool may_be_duplicate;             /* It may be the disk of an earlier entry. */
-	bool is_presumed_removed;          /* A removal that names no disk may have been of it. */
+	bool is_by_elimination;   /* That follows only from its difference from the fitted disks. */
+	bool may_be_duplicate;    /* It may be the disk of an earlier entry. */
+	bool is_presumed_removed; /* A removal that names no disk may have been of it. */
 	bool is_fitted;
 	bool is_listed;  /* An inventory has found the disk. */
 	bool is_retired; /* It was out of use and had no data before the device last came back. */

@@ -18,7 +18,7 @@ struct form_disk {
 	enum data_state data;
 	enum disk_place place;
 	bool is_unnamed, is_wwn, is_new, is_fitted;
-	bool has_wipe;                                 /* whether or not it succeeded */
+	bool has_wipe;           /* whether or not it succeeded */
 	bool has_unnamed_record; /* Its wipe or its fitting lacks the number that it has. */
 	char word[DISK_WORD_SIZE], name[TEXT_MAX + 1]; /* see disk_text.h */
 	/* These members are the values by which an event cites the disk. */
