@@ -14,30 +14,6 @@
 /* Escaped, a character takes at most so many bytes. */
 #define ESCAPED_MAX 16
 
-uint32_t character_at(const char *text, unsigned *size)
-{
-	const unsigned char *t = (const unsigned char *)text;
-	const unsigned more = t[0] < 0x80 ? 0 : t[0] >= 0xf0 ? 3 : t[0] >= 0xe0 ? 2 : 1;
-	uint32_t c = more == 0 ? t[0] : t[0] & (0x3fu >> more);
-	bool broken = t[0] >= 0xf8 || (t[0] >= 0x80 && t[0] < 0xc2);
-	for (unsigned i = 1; i <= more && !broken; i++) {
-		broken = (t[i] & 0xc0) != 0x80;
-		c = c << 6 | (t[i] & 0x3f);
-	}
-	*size = broken ? 1 : more + 1;
-	return broken ? NO_CHARACTER | t[0] : c;
-}
-
-/* Bytes that are no character are harmful, too. */
-static bool is_harmful(uint32_t c)
-{
-	return c < 0x20 || (c >= 0x7f && c < 0xa0)
-		|| (c >= 0x200b && c <= 0x200f)      /* zero width, direction marks */
-		|| (c >= 0x2028 && c <= 0x202e)      /* separators, direction overrides */
-		|| (c >= 0x2060 && c <= 0x206f)      /* invisible, direction isolates */
-		|| c == 0xfeff || (c >= 0xfff9 && c <= 0xfffb) || c >= 0xe0000;
-}
-
 static const char *escape(const char *text, char *to, size_t room)
 {
 	const char *t = text ? text : "";
@@ -45,7 +21,7 @@ static const char *escape(const char *text, char *to, size_t room)
 	while (*t && used < room - ESCAPED_MAX) {
 		unsigned size;
 		uint32_t c = character_at(t, &size);
-		if (is_harmful(c)) {
+		if (character_is_hidden(c)) {
 			used += (size_t)snprintf(to + used, ESCAPED_MAX, "\\u{%X}",
 						 c & ~NO_CHARACTER);
 		} else {
@@ -102,20 +78,6 @@ void text_capitals(struct buffer *b, const char *text)
 		const bool accent = at > text && (uint8_t)at[-1] == 0xc3 && byte >= 0xa0;
 		write_u8(b, (byte >= 'a' && byte <= 'z') || accent ? byte - 0x20 : byte);
 	}
-}
-
-void text_word(struct buffer *b, const char *word)
-{
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-		"0123456789_-./:=,+@%";
-	if (*word && !word[strspn(word, plain)]) {
-		write_format(b, "%s", word);
-		return;
-	}
-	write_format(b, "'");
-	for (const char *at = safe_sentence(word); *at; at++)
-		write_format(b, *at == '\'' ? "'\\''" : "%c", *at);
-	write_format(b, "'");
 }
 
 void text_url(struct buffer *b, const char *text)

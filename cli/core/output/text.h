@@ -3,11 +3,7 @@
 #define TRAC_OUTPUT_TEXT_H
 
 #include "proto/base/bytes.h"
-
-/* Decodes the first character of text and sets *size to its bytes. A byte that begins no character
- * stands for itself, with NO_CHARACTER added. */
-uint32_t character_at(const char *text, unsigned *size);
-#define NO_CHARACTER 0x80000000u
+#include "proto/base/character.h"
 
 /*
  * Escapes text from others: control characters, direction marks and invisible
@@ -25,9 +21,6 @@ const char *text_end(struct buffer *b);
 /* Appends words of our own in capitals. Those of Latin letters with accents, 0xc3 in UTF-8, stand
  * 0x20 before them, as in ASCII. */
 void text_capitals(struct buffer *b, const char *text);
-/* Appends a word of a command that is printed to be typed: in quotes if a shell would read more
- * into it than the word. */
-void text_word(struct buffer *b, const char *word);
 /* Appends text as a part of an address, with %20 for a space. */
 void text_url(struct buffer *b, const char *text);
 

@@ -14,6 +14,7 @@
 #include "cli/core/output/table.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/import/import.h"
+#include "proto/base/shell.h"
 #include "proto/base/template.h"
 #include "proto/event/reflect.h"
 
@@ -350,7 +351,6 @@ void review_tell_list(const struct waiting *r,
 		      const struct waiting_item *i)
 {
 	char name[REVIEW_FILE_SIZE];
-	struct buffer path;
 	if (!observer_explains() || !review_is_list(i))
 		return;
 	review_file(r, i, name);
@@ -359,9 +359,5 @@ void review_tell_list(const struct waiting *r,
 			      "To record the list %s, run this command and answer its "
 			      "questions:\n"),
 		    safe(name));
-	buffer_init(&path, 4 * PATH_MAX);
-	write_format(&path, "trac import ");
-	text_word(&path, i->file);
-	observer_suggest(text_end(&path));
-	buffer_clear(&path);
+	observer_suggest(shell_command("trac import %s", i->file).text);
 }

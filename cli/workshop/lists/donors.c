@@ -7,6 +7,7 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/report.h"
 #include "cli/workshop/lists/internal.h"
+#include "proto/base/shell.h"
 
 static int donor_type(const char *text)
 {
@@ -257,8 +258,8 @@ void donors_advise(const struct list_plan *plan)
 	for (size_t i = 0; i < sizeof given / sizeof *given; i++) {
 		if (!given[i].value)
 			continue;
-		write_format(&command, "\n%s", given[i].option);
-		text_word(&command, given[i].value);
+		write_format(&command, "\n%s%s", given[i].option,
+			     shell_command("%s", given[i].value).text);
 	}
 	observer_suggest(text_end(&command));
 	buffer_clear(&command);

@@ -430,24 +430,6 @@ static void test_safe(void **state)
 	assert_true(strlen(safe(large)) < 256);
 }
 
-static void words_of_commands_are_quoted(void **state)
-{
-	(void)state;
-	static const char *const word[][2] = {
-		{ "/media/usb/list.csv", "/media/usb/list.csv" },
-		{ "Liste des dons.csv", "'Liste des dons.csv'" },
-		{ "l'an $(id) `id`", "'l'\\''an $(id) `id`'" },
-		{ "", "''" },
-	};
-	for (size_t i = 0; i < sizeof word / sizeof *word; i++) {
-		struct buffer b;
-		buffer_init(&b, 100);
-		text_word(&b, word[i][0]);
-		assert_string_equal(text_end(&b), word[i][1]);
-		buffer_clear(&b);
-	}
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -458,7 +440,6 @@ int main(void)
 		cmocka_unit_test(test_wrong_key), cmocka_unit_test(test_ambiguous),
 		cmocka_unit_test(test_labels), cmocka_unit_test(test_numbers),
 		cmocka_unit_test(test_safe),
-		cmocka_unit_test(words_of_commands_are_quoted),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,17 @@
+/* The characters of UTF-8 text. */
+#ifndef TRAC_BASE_CHARACTER_H
+#define TRAC_BASE_CHARACTER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define NO_CHARACTER 0x80000000u
+
+/* Decodes the first character of the text, and sets *size to its number of bytes. A byte that
+ * begins no character is returned with NO_CHARACTER added. */
+uint32_t character_at(const char *text, unsigned *size);
+/* Returns true for a control character, a direction mark, an invisible character, or a byte that
+ * begins no character. */
+bool character_is_hidden(uint32_t c);
+
+#endif
