@@ -22,6 +22,7 @@
 #include "cli/core/output/text.h"
 #include "cli/node/service.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "store/private/key_check.h"
 #include "store/upkeep/backup.h"
 #include "store/upkeep/repair.h"
@@ -206,11 +207,12 @@ static void print_beside(const struct context *c, const struct restoring *k)
 			safe(json_string_value(path)));
 	print_private(c, &k->keys);
 	json_array_foreach(k->others, i, path)
-		fprintf(c->out, _("some private data is missing from the restored backup, but is "
-				  "in another backup, %s. To restore the private data from that "
-				  "one instead, run: %srestore --private "
-				  "%s\n"), safe(json_string_value(path)),
-			home_trac_command(c->home, command), safe(json_string_value(path)));
+		fprintf(c->out,
+			_("some private data is missing from the restored backup, but is "
+			  "in another backup, %s. To restore the private data from that "
+			  "one instead, run: %s%s\n"),
+			safe(json_string_value(path)), home_trac_command(c->home, command),
+			shell_command("restore --private %s", json_string_value(path)).text);
 }
 
 static int backup_print(struct context *c, const struct restoring *k, const struct backup *b,

@@ -14,6 +14,7 @@
 #include "cli/core/output/text.h"
 #include "cli/node/init.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "store/home/settings.h"
 
 /* Where tracd-backup.service writes. */
@@ -110,9 +111,11 @@ static int restored_print(struct context *c, const struct restoring_keys *k, con
 				  "Once the events are back, trac status reports how many events "
 				  "refer to these missing data.\n"), c->home);
 	if (has_backup)
-		fprintf(c->out, _("%s is a backup of this node. To restore it too, run this before you start "
-				  "the node: %srestore --from %s\n"), safe(backup),
-			home_trac_command(c->home, command), safe(backup));
+		fprintf(c->out,
+			_("%s is a backup of this node. To restore it too, run this before you start "
+			  "the node: %s%s\n"),
+			safe(backup), home_trac_command(c->home, command),
+			shell_command("restore --from %s", backup).text);
 	if (is_authority(c->home))
 		wrap_format(c->out, _("This node is the network's authority, but its list of "
 				      "members was not restored. Start the node, then %s\n"),

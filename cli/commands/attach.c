@@ -18,6 +18,7 @@
 #include "cli/render/brief.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/tree/tree.h"
 #include "proto/wire/unpack.h"
 
@@ -188,11 +189,13 @@ static void say_content(const struct context *c, const struct hash *h)
 	first[shown] = '\0';
 	hex_write(hex, h->b, HASH_SIZE);
 	if (shown)
-		wrap_format(c->out, _("The file has %s bytes and begins with \"%s\". The recipient "
-				      "can read any personal names in the file. Check its content "
-				      "with trac attach --get %s FILE, or stop sharing it with "
-				      "--withdraw.\n"),
-			    number_text(b.used, c->french, size), first, hex);
+		wrap_format(
+			c->out,
+			_("The file has %s bytes and begins with \"%s\". The recipient can read "
+			  "any personal names in the file. Check its content with %s, or stop "
+			  "sharing it with --withdraw.\n"),
+			number_text(b.used, c->french, size), first,
+			shell_command(_("trac attach --get %s FILE"), hex).text);
 	buffer_clear(&b);
 }
 

@@ -5,7 +5,6 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
-#include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
 #include "cli/core/unsent/unsent.h"
 #include "cli/core/wording/attested_text.h"
@@ -14,6 +13,7 @@
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/certificate/certificate.h"
+#include "proto/base/shell.h"
 #include "proto/redaction/recipient.h"
 
 /* --- Devices without a year of first service --- */
@@ -37,13 +37,14 @@ static void print_command(const struct donation *p, const struct donor_device *d
 {
 	const struct life *l = &p->lives->life[d->life];
 	const int at = life_ident(l);
-	char quoted[SHELL_WORD_MAX];
 	if (at < 0)
 		return;
-	fprintf(out,
-		l->type ? _("    trac edit %s year=YYYY\n")
-			: _("    trac edit %s device_type=TYPE year=YYYY\n"),
-		safe(shell_word(l->ident[at].value, quoted)));
+	const char *number = l->ident[at].value;
+	if (l->type)
+		fprintf(out, "    %s\n", shell_command(_("trac edit %s year=YYYY"), number).text);
+	else
+		fprintf(out, "    %s\n",
+			shell_command(_("trac edit %s type=TYPE year=YYYY"), number).text);
 	if (!l->type)
 		print_types(fr, out);
 }
@@ -125,12 +126,15 @@ static void print_swapped(const struct donation *p, FILE *out)
 			if (!is_swapped(came->name, absent[k].name))
 				continue;
 			fprintf(out,
-				_("    a serial number in the donor's list may have two "
-				  "characters swapped.\n"
-				  "    If the list is right, run: trac edit %s serial=%s\n"
-				  "    If the list is wrong, run: trac merge %s %s\n"),
-				safe(proof_name(p, came)), safe(proof_name(p, &absent[k])),
-				safe(proof_name(p, came)), safe(proof_name(p, &absent[k])));
+				_("    a serial number in the donor's list may have two characters swapped.\n"
+				  "    If the list is right, run: %s\n"
+				  "    If the list is wrong, run: %s\n"),
+				shell_command("trac edit %s serial=%s", proof_name(p, came),
+					      proof_name(p, &absent[k]))
+					.text,
+				shell_command("trac merge %s %s", proof_name(p, came),
+					      proof_name(p, &absent[k]))
+					.text);
 			told++;
 		}
 	}
@@ -143,12 +147,12 @@ static void print_pairs(const struct donation *p, FILE *out)
 		const struct donor_device *d = &p->device[i];
 		if (!certificate_assumes_pair(p, d))
 			continue;
-		const char *came = safe(proof_name(p, d)), *said = safe(proof_listed(p, d));
+		const char *came = proof_name(p, d), *said = proof_listed(p, d);
 		fprintf(out,
-			_("    the device %s is assumed to be the one that the donor listed "
-			  "as %s.\n"
-			  "    If they are different devices, run: trac merge --not %s %s\n"),
-			came, said, came, said);
+			_("    the device %s is assumed to be the one that the donor listed as %s.\n"
+			  "    If they are different devices, run: %s\n"),
+			safe(came), safe(said),
+			shell_command("trac merge --not %s %s", came, said).text);
 		told++;
 	}
 	if (told)
@@ -253,10 +257,12 @@ static void warn_without_rate(const struct context *c, const struct certificate 
 	if (made->lacks_reuse_section) {
 		snprintf(text, sizeof text,
 			 _("The certificate lacks the section on reuse under décret n° 2023-266, "
-			   "because some devices were recorded with the donor's name but no SIRET. "
-			   "To get that section for the devices that were recorded with the SIRET, "
-			   "run trac certificate --donor %s --year %u"),
-			 has_number ? p->donor : "SIRET", made->donation->choice.year);
+			   "because some devices were recorded with the donor's name but no "
+			   "SIRET. To get that section for the devices that were recorded with "
+			   "the SIRET, run %s"),
+			 shell_command("trac certificate --donor %s --year %u",
+				       has_number ? p->donor : "SIRET", made->donation->choice.year)
+				 .text);
 		said_print(c->err, "", text);
 	}
 	if (made->may_join_namesakes)
@@ -343,10 +349,10 @@ static void print_files(const struct context *c, const struct certificate *made)
 			made->reports_left);
 	print_households(c, made->view);
 	attested_print(made->attested, c->french, c->out);
-	fprintf(c->out,
-		_("the donor verifies the certificate with: trac verify %s --authority "
-		  "%s\n"),
-		made->pdf_path, home_vkey(c->home, vkey));
+	fprintf(c->out, _("the donor verifies the certificate with: %s\n"),
+		shell_command("trac verify %s --authority %s", made->pdf_path,
+			      home_vkey(c->home, vkey))
+			.text);
 	if (!made->has_name)
 		fprintf(c->out, "%s\n",
 			_("the certificate does not show the donor's name. To add "

@@ -14,6 +14,7 @@
 #include "cli/terminal/wrap.h"
 #include "proto/base/array.h"
 #include "proto/base/limits.h"
+#include "proto/base/shell.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 
@@ -201,8 +202,8 @@ static void print_end(struct context *c, const struct explained *e)
 					    "command again."));
 	if (e->count > 0) {
 		char where[200];
-		snprintf(where, sizeof where, _("To see the history of a device: trac show %s"),
-			 safe(e->row->reference));
+		snprintf(where, sizeof where, _("To see the history of a device: %s"),
+			 shell_command("trac show %s", e->row->reference).text);
 		said_more(c->out, where);
 	}
 }

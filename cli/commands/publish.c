@@ -9,6 +9,7 @@
 #include "cli/render/indicator_options.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/publish/publish.h"
+#include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 
 static int options_check(const struct arguments *a, struct fault *f)
@@ -44,10 +45,8 @@ static int publish_print(struct context *c, const struct publish_result *r, stru
 		fprintf(c->out, _("the files were recomputed from this node's logs, and are "
 				  "identical to the published ones\n"));
 	else
-		fprintf(c->out,
-			_("the publication is signed; anyone can verify it with: trac "
-			  "verify %s\n"),
-			safe(r->path));
+		fprintf(c->out, _("the publication is signed; anyone can verify it with: %s\n"),
+			shell_command("trac verify %s", r->path).text);
 	return 0;
 }
 

@@ -14,6 +14,7 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
@@ -192,9 +193,11 @@ static int audit_write(struct context *c, const struct arguments *a, struct faul
 	if (rc == 0 && c->json)
 		return json_print(c->out, json_pack("{s:o}", "file", json_path(path)), f);
 	if (rc == 0 && !c->quiet)
-		wrap_format(c->out, _("Wrote %s with the household details of these devices, "
-				      "without names. The auditor can verify it on any node: trac "
-				      "household --check %s\n"), safe(path), safe(path));
+		wrap_format(
+			c->out,
+			_("Wrote %s with the household details of these devices, without names. "
+			  "The auditor can verify it on any node: %s\n"),
+			safe(path), shell_command("trac household --check %s", path).text);
 	return rc;
 }
 

@@ -22,6 +22,7 @@
 #include "cli/terminal/wrap.h"
 #include "proto/base/bytes.h"
 #include "proto/base/limits.h"
+#include "proto/base/shell.h"
 #include "proto/ident/ident.h"
 #include "proto/wire/unpack.h"
 #include "store/private/remark_search.h"
@@ -83,7 +84,7 @@ static void print_list(struct context *c, const char *text, const Trac__SearchRe
 static void propose(struct context *c, const char *value)
 {
 	fprintf(c->out, _("Did you mean %s?"), safe(value));
-	fprintf(c->out, "  trac show %s\n", safe(value));
+	fprintf(c->out, "  %s\n", shell_command("trac show %s", value).text);
 }
 
 /* What is left of a worn label is in one identifier, or in several. */

@@ -18,6 +18,7 @@
 #include "cli/terminal/rows.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/redaction/recipient.h"
 
 static int show_print(struct context *c, const struct query *k, bool detail, const char *query,
@@ -43,11 +44,9 @@ static int show_print(struct context *c, const struct query *k, bool detail, con
 	int rc = c->json ? json_print(c->out, json, f) :
 		view_print(v, detail, c->french, c->out, f);
 	const bool some = rc == 0 && !found && !c->json && suggest_print(c, query);
-	if (rc == 0 && found && !c->json && !detail && !c->quiet) {
-		const char *quote = strchr(v->bundle.message->query, ' ') ? "\"" : "";
-		fprintf(c->out, _("Proofs and rules: trac show --detail %s%s%s\n"), quote,
-			safe(v->bundle.message->query), quote);
-	}
+	if (rc == 0 && found && !c->json && !detail && !c->quiet)
+		fprintf(c->out, _("Proofs and rules: %s\n"),
+			shell_command("trac show --detail %s", v->bundle.message->query).text);
 	if (rc < 0 || found)
 		return rc;
 	/* A similar number is no evidence against the typed one if other nodes may know that. */
@@ -114,9 +113,13 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = file_write(file, (struct span){ k.bytes.data, k.bytes.used }, 0644, FILE_KEEP,
 				f);
 	if (rc == 0 && file && !c->json && !c->quiet) {
-		fprintf(c->out, _("\n"
-				  "Wrote %s. Anyone can verify it with: trac verify %s --authority "
-				  "%s\n"), file, file, home_vkey(c->home, vkey));
+		fprintf(c->out,
+			_("\n"
+			  "Wrote %s. Anyone can verify it with: %s\n"),
+			file,
+			shell_command("trac verify %s --authority %s", file,
+				      home_vkey(c->home, vkey))
+				.text);
 		attested_print(&attested, c->french, c->out);
 	}
 	completeness_clear(&attested);

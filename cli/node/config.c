@@ -13,6 +13,7 @@
 #include "cli/terminal/complete.h"
 #include "cli/terminal/wrap.h"
 #include "proto/base/near.h"
+#include "proto/base/shell.h"
 #include "proto/wire/unpack.h"
 #include "store/home/address.h"
 #include "store/home/settings_table.h"
@@ -189,8 +190,9 @@ static void warn_unreachable(const struct context *c)
 	address_derive_listen(s.address, listen);
 	wrap_format(c->err,
 		    _("warning: this node accepts connections only from this machine. To accept "
-		      "others, run: %sconfig set listen '%s'\n"),
-		    home_trac_command(c->home, trac), listen + strlen(ADDRESS_SCHEME));
+		      "others, run: %s%s\n"),
+		    home_trac_command(c->home, trac),
+		    shell_command("config set listen %s", listen + strlen(ADDRESS_SCHEME)).text);
 }
 
 static int run_set(struct context *c, const struct arguments *a, struct fault *f)

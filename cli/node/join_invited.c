@@ -21,6 +21,7 @@
 #include "cli/node/join.h"
 #include "cli/node/standalone.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/members/request.h"
 #include "proto/wire/unpack.h"
 #include "store/files/folder.h"
@@ -273,13 +274,12 @@ static void print_advice(const struct context *c, const struct home *h, bool is_
 			    _("Workshops cannot connect to this hub until it has an address. Run:\n"
 			      "  %sconfig set listen '*:PORT'\n"
 			      "  %sconfig set address HOST:PORT\n"
-			      "Then the authority runs: trac member move %s HOST:PORT\n"),
-			    command, command, h->self.name);
+			      "Then the authority runs: %s\n"),
+			    command, command,
+			    shell_command(_("trac member move %s HOST:PORT"), h->self.name).text);
 	if (h->self.role == TRAC__ROLE__HUB)
-		wrap_format(c->out,
-			    _("To let this hub invite workshops, the authority runs: "
-			      "trac member delegate %s REGION\n"),
-			    h->self.name);
+		wrap_format(c->out, _("To let this hub invite workshops, the authority runs: %s\n"),
+			    shell_command(_("trac member delegate %s REGION"), h->self.name).text);
 	else if (!*h->self.commune)
 		wrap_format(c->out,
 			    _("Every event needs a commune, and none is set. Add the line "

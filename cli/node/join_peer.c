@@ -18,6 +18,7 @@
 #include "cli/node/join.h"
 #include "cli/node/reload.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/members/former_keys.h"
 #include "proto/wire/topic.h"
 #include "proto/wire/unpack.h"
@@ -255,9 +256,9 @@ int join_peer_remove(struct context *c, const char *name, struct fault *f)
 	if (c->json)
 		return json_print(c->out, json_pack("{s:s}", "removed", name), f);
 	if (!c->quiet)
-		wrap_format(c->out,
-			    _("%s was removed from this workshop's peers. If it is still a member, "
-			      "run there: sudo trac join --remove %s\n"),
-			    name, s.member);
+		wrap_format(
+			c->out,
+			_("%s was removed from this workshop's peers. If it is still a member, run there: %s\n"),
+			name, shell_command("sudo trac join --remove %s", s.member).text);
 	return 0;
 }

@@ -9,6 +9,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/verb.h"
+#include "proto/base/shell.h"
 #include "proto/note/tlog_proof.h"
 #include "store/log/emptied.h"
 
@@ -108,9 +109,9 @@ static int log_proof_print(const struct context *c, const struct held *h, const 
 			"authority set that end when it closed the log or revoked its author.\n"),
 		      c->out);
 	if (l->has_key)
-		fprintf(c->out, _("Anyone can verify the proof with: trac verify --vkey %s --entry "
-				  "%s %s\n"),
-			vkey, safe(entry), safe(proof));
+		fprintf(c->out, _("Anyone can verify the proof with: %s\n"),
+			shell_command("trac verify --vkey %s --entry %s %s", vkey, entry, proof)
+				.text);
 	return 0;
 }
 
@@ -142,9 +143,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const char *output = given(a, "output");
 	uint64_t index = 0;
 	if (!output)
-		return fault_set(f, FAULT_USAGE, "the output file is missing. Use: trac log proof "
-						 "%.80s -o FILE",
-				 a->operand[0]);
+		return fault_set(f, FAULT_USAGE, "the output file is missing. Use: %s",
+				 shell_command(_("trac log proof %s -o FILE"), a->operand[0]).text);
 	if (reference_read(a->operand[0], name, &index, f) < 0 ||
 	    names(output, proof_path, entry_path, f) < 0)
 		return -1;

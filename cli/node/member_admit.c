@@ -25,6 +25,7 @@
 #include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/kind.h"
 #include "proto/members/request.h"
@@ -59,9 +60,8 @@ static int deliver(struct context *c, const char *path, const struct buffer *not
 	if (!path)
 		fwrite(note->data, 1, note->used, c->out);
 	else if (!c->quiet)
-		fprintf(c->out, _("Wrote %s. Send it to the authority, which runs: trac member "
-				  "admit %s\n"), path,
-			path);
+		fprintf(c->out, _("Wrote %s. Send it to the authority, which runs: %s\n"), path,
+			shell_command("trac member admit %s", path).text);
 	fflush(c->out);
 	if (!c->quiet)
 		fprintf(path ? c->out : c->err, _("When the authority admits this node, it should "

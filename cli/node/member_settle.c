@@ -9,6 +9,7 @@
 #include "cli/node/statement.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/members/final.h"
 #include "proto/members/request.h"
 #include "store/validity/validity.h"
@@ -87,8 +88,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		wrap_format(c->out,
 			    _("The history of %s is chosen. Valid entries: %" PRIu64 ". Run trac "
 			      "evidence to list any discarded events. To keep those instead, run "
-			      "trac member settle %s --other\n"),
-			    safe(name), size, safe(name));
+			      "%s\n"),
+			    safe(name), size,
+			    shell_command("trac member settle %s --other", name).text);
 	return 0;
 }
 

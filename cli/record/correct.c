@@ -15,6 +15,7 @@
 #include "cli/record/typed_action.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/event/check.h"
 #include "proto/ident/fold.h"
 #include "proto/input/input.h"
@@ -99,9 +100,11 @@ static void print_effects(const struct command *k)
 		wrap_format(k->c->err, _("warning: %s: %s\n"), safe(text_at(warnings, i, "device")),
 			    _(text_at(warnings, i, "detail")));
 	if (k->result.recorded)
-		fprintf(k->c->out, _("To undo this: trac undo %s\n"),
-			text_at(k->result.events, json_array_size(k->result.events) - 1,
-				"reference"));
+		fprintf(k->c->out, _("To undo this: %s\n"),
+			shell_command("trac undo %s",
+				      text_at(k->result.events,
+					      json_array_size(k->result.events) - 1, "reference"))
+				.text);
 }
 
 /* --- trac undo --- */

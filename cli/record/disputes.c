@@ -10,6 +10,7 @@
 #include "cli/render/brief.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
+#include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 
@@ -48,10 +49,13 @@ static void print_dispute(const struct brief *b, const struct dispute *d, const 
 	if (dispute_concerns(d, member))
 		brief_tell(b, INK_PLAIN, dispute_advice(d, member));
 	if (dispute_awaits_shipment(d, member))
-		fprintf(b->out, "  trac disputes --confirm %s\n", safe(dispute_shipped_item(d)));
+		fprintf(b->out, "  %s\n",
+			shell_command("trac disputes --confirm %s", dispute_shipped_item(d)).text);
 	else if (is_author)
-		fprintf(b->out, "  trac undo %s\n",
-			safe(bundle_reference(view_entry(b->view, d->line), reference)));
+		fprintf(b->out, "  %s\n",
+			shell_command("trac undo %s",
+				      bundle_reference(view_entry(b->view, d->line), reference))
+				.text);
 	fputc('\n', b->out);
 }
 

@@ -6,6 +6,7 @@
 #include "cli/core/wording/name.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
@@ -20,13 +21,15 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 				  f);
 	ident_text(&s.ident[0], c->french, first);
 	ident_text(&s.ident[1], c->french, other);
-	if (!c->quiet)
-		wrap_format(
-			c->out,
-			s.one ? _("%s and %s are now one device. To undo this: trac "
-				  "merge --not %s %s\n")
-			      : _("%s and %s are now two devices. To undo this: trac merge %s %s\n"),
-			first, other, safe(s.ident[0].value), safe(s.ident[1].value));
+	if (c->quiet)
+		return 0;
+	const char *one = s.ident[0].value, *two = s.ident[1].value;
+	if (s.one)
+		wrap_format(c->out, _("%s and %s are now one device. To undo this: %s\n"), first,
+			    other, shell_command("trac merge --not %s %s", one, two).text);
+	else
+		wrap_format(c->out, _("%s and %s are now two devices. To undo this: %s\n"), first,
+			    other, shell_command("trac merge %s %s", one, two).text);
 	return 0;
 }
 

@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "cli/core/home/home.h"
-#include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/example.h"
 #include "cli/record/explain.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 
 #define DETAILS_MAX 32768
 
@@ -80,17 +80,16 @@ static void write_problems(const struct context *c, const struct form *form,
 
 static void write_word(struct buffer *out, const char *word)
 {
-	char quoted[SHELL_WORD_MAX];
-	write_format(out, " %s", safe(shell_word(word, quoted)));
+	write_format(out, " %s", shell_command("%s", word).text);
 }
 
 static void write_field(const struct context *c, const struct problem *p, struct buffer *out)
 {
-	char room[FIELD_NAME_SIZE], placeholder[FIELD_NAME_SIZE], quoted[SHELL_WORD_MAX];
+	char room[FIELD_NAME_SIZE], placeholder[FIELD_NAME_SIZE];
 	const char *name = c->french ? field_name_french(p->example_field, room) : p->example_field;
 	const char *value = p->has_typed_value ? p->example
 					       : statement_placeholder(name, placeholder);
-	write_format(out, " %s=%s", safe(name), safe(shell_word(value, quoted)));
+	write_format(out, " %s", shell_command("%s=%s", name, value).text);
 }
 
 /* False if the command would have to omit a field that the user typed. */

@@ -14,6 +14,7 @@
 #include "cli/record/record_refuse.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/input/input.h"
 #include "proto/wire/unpack.h"
 
@@ -232,14 +233,15 @@ void typed_action_advise(const struct typed_action *t, unsigned device, const ch
 	if (grid && !strcmp(grid, GRID_GENERAL) && !form->known.status.type)
 		write_format(&text,
 			     _("A full test needs the type of the device. To record one:\n"
-			       "  trac record tested %s passed type=TYPE\n"),
-			     safe(form->typed));
+			       "  %s\n"),
+			     shell_command(_("trac record tested %s passed type=TYPE"), form->typed)
+				     .text);
 	if (reference && form->kind->tag == TRAC__EVENT__BODY_REPAIRED && form->known.status.broken
 	    && !fields_value(&form->event, "operation"))
 		write_format(&text,
 			     _("A recorded defect remains until you state what was repaired:\n"
-			       "  trac edit %s operation=OPERATION\n"),
-			     reference);
+			       "  %s\n"),
+			     shell_command("trac edit %s operation=OPERATION", reference).text);
 	fflush(t->context->out);
 	wrap_format(t->context->err, "%s", text_end(&text));
 	buffer_clear(&text);

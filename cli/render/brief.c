@@ -12,7 +12,6 @@
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
-#include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
 #include "cli/core/parties/parties.h"
 #include "cli/core/wording/dispute.h"
@@ -21,6 +20,7 @@
 #include "cli/core/wording/lock.h"
 #include "cli/core/wording/name.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/id.h"
@@ -94,7 +94,7 @@ static void say_query(const struct brief *b, const char *query)
 	if (b->sink)
 		b->sink->query(b, query);
 	else
-		fprintf(b->out, "  trac show %s\n", safe(query));
+		fprintf(b->out, "  %s\n", shell_command("trac show %s", query).text);
 }
 
 void brief_lead(const struct brief *b, const struct life *l)
@@ -180,8 +180,10 @@ static void write_repairs(const struct life *l, const char *number, struct buffe
 	for (int function = 1; function < 32; function++) {
 		const char *word = word_of(&trac__function__descriptor, function, false);
 		if (word && defects >> function & 1)
-			write_format(out, "  trac record repaired %s operation=%s\n", safe(number),
-				     word);
+			write_format(out, "  %s\n",
+				     shell_command("trac record repaired %s operation=%s", number,
+						   word)
+					     .text);
 	}
 }
 
@@ -189,8 +191,7 @@ static void write_repairs(const struct life *l, const char *number, struct buffe
 static void print_lacks(const struct brief *b, const struct life *l, const struct verdict *d)
 {
 	const int at = life_ident(l);
-	char quoted[SHELL_WORD_MAX];
-	const char *number = at < 0 ? NULL : shell_word(l->ident[at].value, quoted);
+	const char *number = at < 0 ? NULL : l->ident[at].value;
 	struct buffer work, kinds, commands = { .max = BRIEF_TEXT_MAX };
 	buffer_init(&work, BRIEF_TEXT_MAX / 4);
 	buffer_init(&kinds, BRIEF_TEXT_MAX / 4);
@@ -206,18 +207,22 @@ static void print_lacks(const struct brief *b, const struct life *l, const struc
 			     b->french ? k->label_fr : k->label);
 		if (number && k->tag == TRAC__EVENT__BODY_TESTED)
 			write_format(
-				&commands,
-				_("  trac record tested %s OUTCOME  # passed, or failed=keyboard,battery\n"),
-				safe(number));
+				&commands, _("  %s  # passed, or failed=keyboard,battery\n"),
+				shell_command(_("trac record tested %s OUTCOME"), number).text);
 		else if (number && k->tag == TRAC__EVENT__BODY_REPAIRED && life_is_broken(l))
 			write_repairs(l, number, &commands);
 		else if (number && works[i].action)
-			write_format(&commands, "  trac record %s %s\n",
-				     is_reset ? "reset" : works[i].action, safe(number));
+			write_format(&commands, "  %s\n",
+				     shell_command("trac record %s %s",
+						   is_reset ? "reset" : works[i].action, number)
+					     .text);
 		else if (number)
-			write_format(&commands, "  trac edit %s %s\n", safe(number),
-				     k->tag == TRAC__EVENT__BODY_RECEIVED ? "donor_type=TYPE"
-									  : "device_type=TYPE");
+			write_format(&commands, "  %s\n",
+				     shell_command("trac edit %s %s", number,
+						   k->tag == TRAC__EVENT__BODY_RECEIVED
+							   ? "donor_type=TYPE"
+							   : "type=TYPE")
+					     .text);
 	}
 	if (commands.used && !b->sink) {
 		say(b, INK_PLAIN, _("Next: %s. Then record it:"), text_end(&work));
@@ -293,8 +298,9 @@ static void print_retry(const struct brief *b, const struct wipe_failure *w, con
 				    "successful wipe is also recorded, on %s. If you are sure that "
 				    "it was a retry on this disk, correct the record of the "
 				    "failure instead:"), day);
-	say(b, INK_PLAIN, "  trac undo %s",
-	    safe(bundle_reference(view_entry(b->view, w->at), reference)));
+	say(b, INK_PLAIN, "  %s",
+	    shell_command("trac undo %s", bundle_reference(view_entry(b->view, w->at), reference))
+		    .text);
 }
 
 /* The reception with which the device came first, if that was after the erasure; NULL: it came
@@ -333,8 +339,10 @@ static void print_late_entry(const struct brief *b, const struct life *l,
 	say(b, INK_PLAIN, _("To do: wipe the disk again. Or, if the device really arrived on or "
 			    "before %s, correct its arrival date so that the earlier wipe counts:"),
 	    day);
-	say(b, INK_PLAIN, _("  trac edit %s date=YYYY-MM-DD"),
-	    safe(bundle_reference(view_entry(b->view, came), reference)));
+	say(b, INK_PLAIN, "  %s",
+	    shell_command(_("trac edit %s date=YYYY-MM-DD"),
+			  bundle_reference(view_entry(b->view, came), reference))
+		    .text);
 }
 
 /* Whether people call what holds its data a disk. */
@@ -561,7 +569,7 @@ static void print_breaches(const struct brief *b, unsigned life)
 /* Explains an alarm that may come from an event that was not recorded, or was recorded wrongly. */
 static void print_other_cause(const struct brief *b, const struct alarm *a)
 {
-	char day[TIME_TEXT], reference[REFERENCE_MAX], quoted[SHELL_WORD_MAX];
+	char day[TIME_TEXT], reference[REFERENCE_MAX];
 	const struct life *l = a->device < 0 ? NULL : &b->view->lives.life[a->device];
 	const Trac__Event *e = a->at->event;
 	const int name = l ? life_ident(l) : -1;
@@ -574,12 +582,15 @@ static void print_other_cause(const struct brief *b, const struct alarm *a)
 		return;
 	brief_tell(b, INK_PLAIN, _("If the device went back to the user who brought it for repair, "
 				   "correct the record with these commands:"));
-	say(b, INK_PLAIN, "  trac undo %s",
-	    safe(bundle_reference(view_entry_at(b->view, a->at), reference)));
-	say(b, INK_PLAIN, "  trac record made_available %s=%s to_owner=yes date=%s",
-	    word_of(&trac__identifier_kind__descriptor, l->ident[name].kind, false),
-	    safe(shell_word(l->ident[name].value, quoted)),
-	    date_text(e->time_ms, event_zone(e), false, day));
+	say(b, INK_PLAIN, "  %s",
+	    shell_command("trac undo %s",
+			  bundle_reference(view_entry_at(b->view, a->at), reference))
+		    .text);
+	say(b, INK_PLAIN, "  %s",
+	    shell_command("trac record handed_back %s=%s date=%s",
+			  word_of(&trac__identifier_kind__descriptor, l->ident[name].kind, false),
+			  l->ident[name].value, date_text(e->time_ms, event_zone(e), false, day))
+		    .text);
 }
 
 void brief_alarm(const struct brief *b, const struct alarm *a, bool device)

@@ -1,10 +1,11 @@
 /* The lines of a lookup about disks that have left their device, and about the donor's data. */
-#include "cli/core/output/shell.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/disk_question.h"
 #include "cli/core/wording/disk_text.h"
 #include "cli/core/wording/name.h"
 #include "cli/render/brief.h"
+#include "proto/base/shell.h"
 #include "proto/event/fact.h"
 #include "proto/verdict/verdict.h"
 
@@ -31,18 +32,21 @@ static void write_state(const struct brief *b, const struct disk_entry *d, struc
 static void print_task(const struct brief *b, const struct life *l, const struct disk_entry *d,
 		       struct buffer *text)
 {
-	static const char *const commands[] = {
-		"  trac record disk_removed %s disk=%s destination=DESTINATION",
-		"  trac record wiped %s disk=%s",
-		"  trac record disk_destroyed %s disk=%s",
-	};
-	char word[DISK_WORD_SIZE], device[SHELL_WORD_MAX], disk[SHELL_WORD_MAX];
+	char word[DISK_WORD_SIZE];
 	const int name = life_ident(l);
 	brief_tell(b, INK_PLAIN,
 		   _("To do: wipe that disk, destroy it, or give it back to the donor."));
-	for (size_t i = 0; name >= 0 && i < sizeof commands / sizeof *commands; i++) {
-		write_format(text, commands[i], safe(shell_word(l->ident[name].value, device)),
-			     safe(shell_word(disk_word(l, d, word), disk)));
+	if (name < 0)
+		return;
+	const char *device = l->ident[name].value, *disk = disk_word(l, d, word);
+	const struct shell_command commands[] = {
+		shell_command("trac record disk_removed %s disk=%s destination=DESTINATION", device,
+			      disk),
+		shell_command("trac record wiped %s disk=%s", device, disk),
+		shell_command("trac record disk_destroyed %s disk=%s", device, disk),
+	};
+	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+		write_format(text, "  %s", commands[i].text);
 		print_line(b, INK_PLAIN, text);
 	}
 }
@@ -51,28 +55,27 @@ static void print_task(const struct brief *b, const struct life *l, const struct
 static void write_changes(const struct disk_entry *d, const struct fields *changes,
 			  struct buffer *text)
 {
-	char value[SHELL_WORD_MAX];
 	if (d->serial ? changes->count > 1 : fields_value(changes, "medium.wwn") != NULL) {
-		write_format(text, " disk=%s",
-			     d->serial ? safe(shell_word(d->serial, value)) : "another");
+		write_format(text, " %s",
+			     shell_command("disk=%s", d->serial ? d->serial : "another").text);
 		return;
 	}
 	for (const struct field *c = changes->at; c < changes->at + changes->count; c++)
-		write_format(text, " %s=%s", c->name,
-			     *c->value ? safe(shell_word(c->value, value)) : "");
+		write_format(text, " %s",
+			     shell_command(*c->value ? "%s=%s" : "%s=", c->name, c->value).text);
 }
 
 /* Writes the command that states the disk of an event, or returns false if there is none. */
 static bool write_answer(const struct brief *b, const struct life *l, const struct life_line *line,
 			 const struct disk_entry *d, struct buffer *text)
 {
-	char word[DISK_WORD_SIZE], value[SHELL_WORD_MAX], reference[REFERENCE_MAX];
+	char word[DISK_WORD_SIZE], reference[REFERENCE_MAX];
 	struct fields changes = { 0 };
 	const int name = life_ident(l);
 	const struct life_line *edited = disk_question_answer(l, line, d, &changes);
 	if (edited) {
 		bundle_reference(view_entry(b->view, edited), reference);
-		write_format(text, "  trac edit %s", safe(reference));
+		write_format(text, "  %s", shell_command("trac edit %s", reference).text);
 		write_changes(d, &changes, text);
 		fields_clear(&changes);
 		return true;
@@ -80,9 +83,12 @@ static bool write_answer(const struct brief *b, const struct life *l, const stru
 	if (!(line->notes & NOTE_AMBIGUOUS) || d->is_fitted || d->serial || !disk_is_open(d)
 	    || name < 0)
 		return false;
-	write_format(text, "  trac record %s %s disk=%s",
-		     kind_by_tag(line->input->event->body_case)->name,
-		     safe(shell_word(l->ident[name].value, value)), disk_word(l, d, word));
+	const Trac__Event *e = line->input->event;
+	const char *action = activity_name(action_named(kind_by_tag(e->body_case)->name)->id);
+	write_format(text, "  %s",
+		     shell_command("trac record %s %s disk=%s", action, l->ident[name].value,
+				   disk_word(l, d, word))
+			     .text);
 	return true;
 }
 

@@ -14,6 +14,7 @@
 #include "daemon/common/memory.h"
 #include "proto/base/bytes.h"
 #include "proto/base/near.h"
+#include "proto/base/shell.h"
 #include "proto/ident/fold.h"
 
 #define OPTIONS_MAX 56
@@ -483,11 +484,13 @@ static int refuse_word(const struct context *c, const char *word, struct fault *
 		return fault_set(f, FAULT_USAGE, "there is no command \"%s\". To start or restart tracd, run: %.400s",
 				 word, home_restart_command(c->home, restart));
 	if (strpbrk(word, "0123456789"))
-		return fault_set(f, FAULT_USAGE, "\"%s\" is not a command. To look up a device, run: trac show %s",
-				 word, word);
+		return fault_set(f, FAULT_USAGE,
+				 "\"%s\" is not a command. To look up a device, run: %s", word,
+				 shell_command("trac show %s", word).text);
 	if (action)
-		return fault_set(f, FAULT_USAGE, "\"%s\" is not a command. Run: trac record %s DEVICE",
-				 word, activity_name(action->id));
+		return fault_set(
+			f, FAULT_USAGE, "\"%s\" is not a command. Run: %s", word,
+			shell_command(_("trac record %s DEVICE"), activity_name(action->id)).text);
 	for (unsigned i = 0; c->verbs[i]; i++)
 		near_try(&meant, c->verbs[i]->name);
 	for (size_t i = 0; i < sizeof suggestions / sizeof *suggestions; i++) {

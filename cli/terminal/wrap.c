@@ -20,18 +20,40 @@ unsigned wrap_columns(FILE *out)
 	return columns && columns < COLUMNS_MAX ? columns : COLUMNS_MAX;
 }
 
+/* Returns the advised command that ends the text, or NULL. A line break in it would split it into
+ * two commands when it is pasted. */
+static const char *find_command(const char *text)
+{
+	const char *command = text + strspn(text, " ");
+	while (strncmp(command, "trac ", 5) != 0 && strncmp(command, "sudo trac ", 10) != 0) {
+		command = strstr(command, ": ");
+		if (!command)
+			return NULL;
+		command += 2;
+	}
+	/* Punctuation before the first quotation mark belongs to a sentence. */
+	for (const char *at = command; *at && *at != '\''; at++) {
+		if (strchr(".,;:", *at) && (at[1] == ' ' || !at[1]))
+			return find_command(at);
+	}
+	return command;
+}
+
 static void print_words(FILE *out, const char *text, unsigned at, unsigned indent)
 {
 	size_t most = wrap_columns(out), column = at;
 	bool begun = false;               /* a word stands before on this line */
+	const char *const command = find_command(text);
 	while (*text) {
-		size_t size = strcspn(text, " "), width = text_width(text, size);
+		size_t size = text == command ? strlen(text) : strcspn(text, " ");
+		size_t width = text_width(text, size);
 		if (column + begun + width > most && (begun || column > indent)) {
 			fprintf(out, "\n%*s", (int)indent, "");
 			column = indent;
 			begun = false;
 		}
-		size_t part = column < most ? text_fit(text, size, most - column, &width) : 0;
+		const bool may_cut = column < most && text != command;
+		size_t part = may_cut ? text_fit(text, size, most - column, &width) : 0;
 		if (part)
 			size = part;
 		fprintf(out, "%s%.*s", begun ? " " : "", (int)size, text);

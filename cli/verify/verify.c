@@ -25,6 +25,7 @@
 #include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/members/policy.h"
@@ -419,9 +420,8 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 	if (m->query && m->query[0])
 		short_add(&l, _(", about \"%s\""), safe(m->query));
 	said_print(c->out, _("File made:   "), l.text);
-	snprintf(more, sizeof more, _("To list every event and signature, run: trac verify "
-				      "--detail %s"),
-		 safe(path));
+	snprintf(more, sizeof more, _("To list every event and signature, run: %s"),
+		 shell_command("trac verify --detail %s", path).text);
 	said_more(c->out, more);
 }
 

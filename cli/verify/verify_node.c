@@ -10,6 +10,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/shell.h"
 #include "store/db/library.h"
 
 /* An extension or a directory shows that a file was meant, also if it is missing. */
@@ -105,9 +106,9 @@ static int verify_devices(struct context *c, const struct arguments *a, struct f
 	json_decref(all.devices);
 	if (rc == 0 && all.unproved)
 		return fault_set(f, FAULT_UNPROVED,
-				 "the history of %s is not verified. For the reason, run: trac "
-				 "show --detail %s",
-				 all.unproved, all.unproved);
+				 "the history of %s is not verified. For the reason, run: %s",
+				 all.unproved,
+				 shell_command("trac show --detail %s", all.unproved).text);
 	return rc;
 }
 

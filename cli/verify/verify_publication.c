@@ -15,6 +15,7 @@
 #include "cli/terminal/wrap.h"
 #include "cli/verify/verify.h"
 #include "cli/workshop/documents/signature.h"
+#include "proto/base/shell.h"
 #include "proto/bundle/bundle.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/note/keys.h"
@@ -139,9 +140,8 @@ static int publication_print(struct context *c, const struct checked *k, struct 
 	if (k->author->role == TRAC__ROLE__WORKSHOP)
 		fprintf(c->out, _("these indicators were published by a workshop, not a hub, so "
 				  "they may cover only part of the network\n"));
-	fprintf(c->out, _("any node that holds the logs can recompute the indicators: trac "
-			  "indicators --at %s\n"),
-		safe(k->dir));
+	fprintf(c->out, _("any node that holds the logs can recompute the indicators: %s\n"),
+		shell_command("trac indicators --at %s", k->dir).text);
 	return 0;
 }
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "daemon/admission/internal.h"
+#include "proto/base/shell.h"
 #include "store/files/folder.h"
 
 #define FOLDER "newcomers"
@@ -203,12 +204,11 @@ static int applicants_keep(struct admission *self, const struct member *m, struc
 	const bool is_there = is_loaded && request_open(saved, network, &known, &unread) == 0;
 	buffer_clear(&note);
 	if (is_there && memcmp(known.key.key, m->key.key, KEY_SIZE) != 0)
-		return fault_set(f, FAULT_REFUSED,
-				 "another node named %s, with a different key, "
-				 "is already waiting for admission. To reject "
-				 "that node's request, run: trac member admit "
-				 "--withdraw %s",
-				 m->name, m->name);
+		return fault_set(
+			f, FAULT_REFUSED,
+			"another node named %s, with a different key, is already waiting for "
+			"admission. To reject that node's request, run: %s",
+			m->name, shell_command("trac member admit --withdraw %s", m->name).text);
 	if (!is_there && applicants_walk(self, NULL, NULL) >= APPLICANTS_MAX)
 		return fault_set(f, FAULT_LIMIT,
 				 "%d workshops are already waiting for admission "

@@ -17,6 +17,7 @@
 #include "daemon/common/ipc.h"
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
+#include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/members/invitation.h"
@@ -258,9 +259,8 @@ static int check_inviter(const struct admission *self, const Trac__Invitation *i
 	if (me->department_count == 0)
 		return fault_set(f, FAULT_REFUSED,
 				 "no region is delegated to the hub %s, so the hub cannot admit "
-				 "workshops. The authority must first run: trac member delegate %s "
-				 "REGION",
-				 name, name);
+				 "workshops. The authority must first run: %s",
+				 name, shell_command("trac member delegate %s REGION", name).text);
 	if (in->commune && !member_may_admit(me, in->commune))
 		return fault_set(
 			f, FAULT_REFUSED,
@@ -422,10 +422,10 @@ static int revoke_by_name(struct admission *self, const char *name, struct fault
 	if (count != 0)
 		return count < 0 ? -1 : 0;
 	if (registry_by_name(self->registry, name))
-		return fault_set(f, FAULT_ABSENT,
-				 "%s has already been admitted. "
-				 "To remove a member, the authority runs: trac member revoke %s",
-				 name, name);
+		return fault_set(
+			f, FAULT_ABSENT,
+			"%s has already been admitted. To remove a member, the authority runs: %s",
+			name, shell_command("trac member revoke %s", name).text);
 	return fault_set(f, FAULT_ABSENT,
 			 "this node has no open invitation for \"%s\": see trac invite --list",
 			 name);
@@ -500,9 +500,9 @@ static int check_is_new(const struct admission *self, const struct member *m, st
 		if (member_may_link(old) && !memcmp(old->key.key, m->key.key, KEY_SIZE))
 			return fault_set(
 				f, FAULT_REFUSED,
-				"this node has the keys of the member %s. To rejoin as that "
-				"member, ask %s to run: trac invite %s --rejoin",
-				old->name, self->settings->member, old->name);
+				"this node has the keys of the member %s. To rejoin as that member, ask %s to run: %s",
+				old->name, self->settings->member,
+				shell_command("trac invite %s --rejoin", old->name).text);
 	}
 	return 0;
 }

@@ -21,6 +21,7 @@
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
 #include "daemon/common/seal.h"
+#include "proto/base/shell.h"
 #include "proto/note/letter.h"
 #include "proto/wire/unpack.h"
 
@@ -302,11 +303,12 @@ int transfer_refused(const struct attachments *self, const struct gossip *g, str
 {
 	const char *owner = g->letter.from;
 	if (g->letter.code == LETTER_NOT_SHARED)
-		return fault_set(f, FAULT_REFUSED,
-				 "the member %s does not share this file with %s "
-				 "(this node). Ask that member to run: trac "
-				 "attach --share HASH %s",
-				 owner, self->settings->member, self->settings->member);
+		return fault_set(
+			f, FAULT_REFUSED,
+			"the member %s does not share this file with %s (this node). Ask that "
+			"member to run: %s",
+			owner, self->settings->member,
+			shell_command("trac attach --share HASH %s", self->settings->member).text);
 	if (g->letter.code == LETTER_ABSENT)
 		return fault_set(f, FAULT_ABSENT, "%s no longer has this file", owner);
 	return fault_set(f, FAULT_BUSY, "%s cannot send the file now. Try again later", owner);

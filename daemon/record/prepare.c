@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "daemon/record/internal.h"
+#include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
@@ -399,12 +400,11 @@ int corrections_check(struct record *self, struct txn *t, const Trac__Event *e, 
 	if (rc != 0)
 		return rc < 0 ? -1 : 0;
 	reference_write(t, at, reference);
-	return fault_set(
-		f, FAULT_INPUT,
-		"%1s: the event %s is not about the device that this correction names. Check "
-		"it with trac show %s. A reference can change when a node is restored, so a "
-		"program should cite the event's id",
-		"target", reference, reference);
+	return fault_set(f, FAULT_INPUT,
+			 "%1s: the event %s is not about the device that this correction names. "
+			 "Check it with %s. A reference can change when a node is restored, so "
+			 "a program should cite the event's id",
+			 "target", reference, shell_command("trac show %s", reference).text);
 }
 
 int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsigned no_names,

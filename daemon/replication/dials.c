@@ -8,6 +8,7 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/replication/internal.h"
+#include "proto/base/shell.h"
 #include "proto/members/former_keys.h"
 
 static bool is_own_key(const struct replication *self, const uint8_t *key)
@@ -87,17 +88,16 @@ static void check_address(struct replication *self)
 	}
 	if (member_public_address(m, own) != own)
 		fault_set(&f, FAULT_CONFIG,
-			  "the authority has moved this node to %s, but tracd.conf still gives %s. "
-			  "If the new address is wrong, ask the authority to correct it. Otherwise "
-			  "run: sudo trac config set address %s",
-			  known, own, known);
+			  "the authority has moved this node to %s, but tracd.conf still gives "
+			  "%s. If the new address is wrong, ask the authority to correct it. "
+			  "Otherwise run: %s",
+			  known, own, shell_command("sudo trac config set address %s", known).text);
 	else
-		fault_set(
-			&f, FAULT_CONFIG,
-			"tracd.conf gives this node's address as %s, but the member "
-			"log lists %s. If the node has moved, ask the authority to run: trac member move "
-			"%s %s",
-			own, *known ? known : FAULT_WORDS("no address"), m->name, own);
+		fault_set(&f, FAULT_CONFIG,
+			  "tracd.conf gives this node's address as %s, but the member log lists "
+			  "%s. If the node has moved, ask the authority to run: %s",
+			  own, *known ? known : FAULT_WORDS("no address"),
+			  shell_command("trac member move %s %s", m->name, own).text);
 	alert_warn(self->runtime, TOPIC_ADDRESS, &f);
 }
 

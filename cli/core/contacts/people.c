@@ -10,6 +10,7 @@
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "proto/base/array.h"
+#include "proto/base/shell.h"
 #include "proto/redaction/name.h"
 #include "store/private/mentions.h"
 #include "store/private/people.h"
@@ -206,10 +207,10 @@ static int check_name(const char *name, struct fault *f)
 static void people_say_new(const struct people_row *one)
 {
 	observer_notice(_("For privacy, other members do not see the name \"%s\": events show the "
-		       "code %s instead. If this is not a person but a role or an organisation, "
-		       "future events can show the name. For that, run: trac people --role "
-		       "\"%s\"\n"), safe(one->name), safe(one->code),
-		safe(one->name));
+			  "code %s instead. If this is not a person but a role or an "
+			  "organisation, future events can show the name. For that, run: %s\n"),
+			safe(one->name), safe(one->code),
+			shell_command("trac people --role %s", one->name).text);
 }
 
 /* Draws a code that nobody has: digits, which make no word and are easily told on the telephone. */

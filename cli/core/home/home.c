@@ -16,9 +16,9 @@
 #include "cli/core/output/files.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/program.h"
-#include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
 #include "proto/base/bytes.h"
+#include "proto/base/shell.h"
 #include "proto/event/event.h"
 #include "proto/members/policy.h"
 #include "proto/members/standalone.h"
@@ -83,14 +83,13 @@ const char *home_sudo(void)
 
 const char *home_start_command(const char *home, char out[COMMAND_MAX])
 {
-	char quoted[SHELL_WORD_MAX];
 	if (home_has_unit(home))
 		snprintf(out, COMMAND_MAX, "%ssystemctl start tracd", home_sudo());
 	else if (home_is_service(home))
 		snprintf(out, COMMAND_MAX, "%stracd-run --background", home_sudo());
 	else
-		snprintf(out, COMMAND_MAX, "TRAC_HOME=%s tracd-run --background",
-			 shell_word(home, quoted));
+		snprintf(out, COMMAND_MAX, "%s",
+			 shell_command("TRAC_HOME=%s tracd-run --background", home).text);
 	return out;
 }
 
@@ -107,11 +106,10 @@ const char *home_restart_command(const char *home, char out[COMMAND_MAX])
 
 const char *home_trac_command(const char *home, char out[COMMAND_MAX])
 {
-	char quoted[SHELL_WORD_MAX];
 	if (home_is_service(home))
 		snprintf(out, COMMAND_MAX, "%strac ", home_sudo());
 	else
-		snprintf(out, COMMAND_MAX, "trac --home %s ", shell_word(home, quoted));
+		snprintf(out, COMMAND_MAX, "%s ", shell_command("trac --home %s", home).text);
 	return out;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/core/output/clock.h"
 #include "proto/base/array.h"
 #include "proto/base/bytes.h"
+#include "proto/base/shell.h"
 #include "store/private/notes.h"
 
 void remarks_clear(struct remarks *n)
@@ -144,11 +145,13 @@ int device_remark_remove(const char *home, const struct view *v, const char *num
 	struct remarks own;
 	const unsigned long at = strtoul(number, NULL, 10);
 	int rc = device_remarks_read(&own, home, v, f);
-	if (rc == 0)
-		rc = at && at <= own.count ? remarks_remove(home, &own.at[at - 1], f)
-			: fault_set(f, FAULT_USAGE, "there is no note %s. To list the notes with "
-						    "their numbers, run trac note %s",
-						    number, v->bundle.message->query);
+	if (rc == 0 && at && at <= own.count)
+		rc = remarks_remove(home, &own.at[at - 1], f);
+	else if (rc == 0)
+		rc = fault_set(f, FAULT_USAGE,
+			       "there is no note %s. To list the notes with their numbers, run %s",
+			       number,
+			       shell_command("trac note %s", v->bundle.message->query).text);
 	remarks_clear(&own);
 	return rc;
 }

@@ -18,6 +18,7 @@
 #include "cli/core/output/program.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
+#include "proto/base/shell.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/member.pb-c.h"
 #include "proto/wire/topic.h"
@@ -311,11 +312,13 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 		return;
 	number_text(old->before, d->french, n);
 	if (d->has_timer && old->dated) {
-		judge_say(l, FAULT_NONE, _("erased personal data may remain in older backups (%s "
-					   "found in %s). These backups are removed within 30 "
-					   "days, unless they hold data that this node has lost. "
-					   "To remove them now, run: %sbackup %s --keep %u"), n,
-			  safe(old->folder), d->trac, safe(old->folder), old->since + 1);
+		judge_say(l, FAULT_NONE,
+			  _("erased personal data may remain in older backups (%s "
+			    "found in %s). These backups are removed within 30 "
+			    "days, unless they hold data that this node has lost. "
+			    "To remove them now, run: %s%s"),
+			  n, safe(old->folder), d->trac,
+			  shell_command("backup %s --keep %u", old->folder, old->since + 1).text);
 		return;
 	}
 	judge_say(l, FAULT_ABSENT,
@@ -326,12 +329,12 @@ static void judge_old(const struct doctor_facts *d, const struct doctor_old *old
 			    "directory %s", old->before),
 		  n, safe(old->folder));
 	if (old->dated)
-		judge_advise(l, _("to make a new backup and remove the older ones, run: %sbackup "
-				  "%s --keep %u"), d->trac,
-		       safe(old->folder), old->since + 1);
+		judge_advise(
+			l, _("to make a new backup and remove the older ones, run: %s%s"), d->trac,
+			shell_command("backup %s --keep %u", old->folder, old->since + 1).text);
 	else
-		judge_advise(l, _("to replace the old backup with a new one, run: %sbackup %s"),
-				d->trac, safe(old->folder));
+		judge_advise(l, _("to replace the old backup with a new one, run: %s%s"), d->trac,
+			     shell_command("backup %s", old->folder).text);
 }
 
 static void judge_backup(const struct doctor_facts *d, struct doctor_line *l)

@@ -18,6 +18,7 @@
 #include "cli/core/output/text.h"
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
+#include "proto/base/shell.h"
 #include "proto/members/registry.h"
 #include "proto/members/request.h"
 #include "proto/wire/unpack.h"
@@ -55,9 +56,10 @@ static int sync_request(struct span request, struct sync_asks *out, struct fault
 
 void request_say(const char *name, const char *title, const char *vkey, FILE *out)
 {
-	fprintf(out, _("%s (%s) requests admission with the key %s\n"
-		       "Confirm the name and the key with the sender, then run: trac member admit "
-		       "%s\n"), safe(name), safe(title), vkey, safe(name));
+	fprintf(out,
+		_("%s (%s) requests admission with the key %s\n"
+		  "Confirm the name and the key with the sender, then run: %s\n"),
+		safe(name), safe(title), vkey, shell_command("trac member admit %s", name).text);
 }
 
 void sync_say(const struct sync_told *t, bool french, FILE *out)

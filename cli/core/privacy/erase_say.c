@@ -9,6 +9,7 @@
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/privacy/erase.h"
+#include "proto/base/shell.h"
 #include "proto/redaction/name.h"
 #include "store/home/settings.h"
 #include "store/private/copies.h"
@@ -89,10 +90,10 @@ static void say_files(const struct erase_files *e)
 	for (unsigned i = 0; i < e->count; i++) {
 		hex_write(hex, e->kept[i].hash.b, HASH_SIZE);
 		if (!e->kept[i].may_cut)
-			observer_explain(_("An attached PDF contains the name and cannot be "
-					   "edited. To delete it, run: trac attach --delete "
-					   "%s\n"),
-					 hex);
+			observer_explain(
+				_("An attached PDF contains the name and cannot be edited. To "
+				  "delete it, run: %s\n"),
+				shell_command("trac attach --delete %s", hex).text);
 	}
 	if (e->readers.used > 0)
 		observer_explain(
@@ -101,10 +102,10 @@ static void say_files(const struct erase_files *e)
 			(int)e->readers.used, (const char *)e->readers.data);
 	hex_write(hex, e->one_closed.b, HASH_SIZE);
 	if (e->closed > 0)
-		observer_explain(_("Attached files that cannot be searched, such as pictures: "
-				   "%u. Check them for the name yourself, starting with: trac "
-				   "attach --get %s FILE\n"),
-				 e->closed, hex);
+		observer_explain(
+			_("Attached files that cannot be searched, such as pictures: %u. Check "
+			  "them for the name yourself, starting with: %s\n"),
+			e->closed, shell_command(_("trac attach --get %s FILE"), hex).text);
 }
 
 static void say_people(const struct erase_files *e)
@@ -115,10 +116,11 @@ static void say_people(const struct erase_files *e)
 	people_list(&p, e->name, &ignored);
 	for (unsigned i = 0; i < p.count; i++) {
 		if (strcmp(p.at[i].code, PEOPLE_NOBODY) && name_occurs(p.at[i].name, e->name))
-			observer_explain(_("The address book of this workshop still contains "
-					   "%s. To remove the entry, run: trac people --remove "
-					   "%s\n"),
-					 safe(p.at[i].name), p.at[i].code);
+			observer_explain(
+				_("The address book of this workshop still contains %s. To remove "
+				  "the entry, run: %s\n"),
+				safe(p.at[i].name),
+				shell_command("trac people --remove %s", p.at[i].code).text);
 	}
 	people_close(&p);
 }

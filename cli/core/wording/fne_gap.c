@@ -2,8 +2,8 @@
 #include "cli/core/wording/fne_gap.h"
 
 #include "cli/core/output/lang.h"
-#include "cli/core/output/shell.h"
 #include "cli/core/output/text.h"
+#include "proto/base/shell.h"
 #include "proto/event/reflect.h"
 #include "proto/input/value.h"
 
@@ -29,12 +29,14 @@ void fne_gap_write_labels(unsigned gaps, struct buffer *out)
 void fne_gap_write_commands(unsigned gaps, const char *device, const char *reference,
 			    struct buffer *out)
 {
-	char quoted[SHELL_WORD_MAX];
 	for (const struct fne_gap_text *t = fne_gap_texts; t->gap; t++) {
 		const char *target = t->gap == FNE_GAP_TYPE ? device : reference;
+		const char *field = t->gap == FNE_GAP_TYPE ? "type" : t->field;
 		if (gaps & t->gap && target && *target)
-			write_format(out, "  trac edit %s %s=%s\n",
-				     safe(shell_word(target, quoted)), t->field, t->placeholder);
+			write_format(out, "  %s\n",
+				     shell_command("trac edit %s %s=%s", target, field,
+						   t->placeholder)
+					     .text);
 	}
 }
 

@@ -20,6 +20,7 @@
 #include "cli/core/wording/attested_text.h"
 #include "cli/workshop/certificate/proof_summary.h"
 #include "cli/workshop/certificate/proof_work.h"
+#include "proto/base/shell.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
 #include "proto/note/note.h"
@@ -247,11 +248,13 @@ static int refuse_forked(const struct view *v, struct fault *f)
 			device = line->input->event->device[0]->value;
 	}
 	if (!member_may_link(e->author))
-		return fault_set(f, FAULT_UNPROVED,
-				 "no certificate was written: %u events, such as one about %s, are "
-				 "in a forked log, so the donor could not verify it. Ask the "
-				 "authority to run trac member settle %s",
-				 v->contested, safe(device ? device : "?"), e->author->name);
+		return fault_set(
+			f, FAULT_UNPROVED,
+			"no certificate was written: %u events, such as one about %s, are in a "
+			"forked log, so the donor could not verify it. Ask the authority to "
+			"run %s",
+			v->contested, safe(device ? device : "?"),
+			shell_command("trac member settle %s", e->author->name).text);
 	return fault_set(f, FAULT_UNPROVED,
 			 "no certificate was written: %u events, such "
 			 "as one about %s, are in a forked log, so the "

@@ -9,6 +9,7 @@
 #include "cli/core/wording/disk_question.h"
 #include "cli/core/wording/sentences.h"
 #include "cli/workshop/import/machine_import.h"
+#include "proto/base/shell.h"
 
 void import_note_range(const struct import *i)
 {
@@ -147,8 +148,11 @@ static void record_answer(struct correction_request q, const char *word)
 		observer_explain("%s\n", text_end(&text));
 	}
 	if (r.recorded)
-		observer_explain(_("To undo this: trac undo %s\n"),
-				 text_in(json_array_get(r.events, r.recorded - 1), "reference"));
+		observer_explain(_("To undo this: %s\n"),
+				 shell_command("trac undo %s",
+					       text_in(json_array_get(r.events, r.recorded - 1),
+						       "reference"))
+					 .text);
 	buffer_clear(&text);
 	fields_clear(&changes);
 	correction_clear(&r);

@@ -34,6 +34,7 @@
 #include "cli/workshop/import/machine_import.h"
 #include "cli/workshop/import/review.h"
 #include "proto/base/array.h"
+#include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/input/input.h"
 #include "proto/input/value.h"
@@ -547,9 +548,9 @@ static int print_people(const struct import *i, const struct counts *n, struct f
 			    number_text(json_object_size(i->undone), french, a));
 	const unsigned count = n->before ? import_known(i, known) : 0;
 	for (unsigned k = 0; k < count; k++)
-		observer_explain(_("  recorded on %s: trac show %s\n"),
-			date_text(known[k].at_ms, known[k].zone_minutes, french, day),
-			safe(known[k].name));
+		observer_explain(_("  recorded on %s: %s\n"),
+				 date_text(known[k].at_ms, known[k].zone_minutes, french, day),
+				 shell_command("trac show %s", known[k].name).text);
 	if (i->taken_up)
 		observer_explain(_("some wipes imported earlier could not be recorded, "
 					 "because their devices were unknown. Those devices are "
@@ -570,10 +571,11 @@ static int print_people(const struct import *i, const struct counts *n, struct f
 		pdf++;
 	if (pdf < i->files.count) {
 		hex_write(hex, i->files.at[pdf].kept.b, HASH_SIZE);
-		observer_explain(_("%s and any other PDF files are stored unchanged. If one "
-					 "contains personal data, you can delete it: trac attach "
-					 "--delete %s\n"),
-			    safe(i->files.at[pdf].path), hex);
+		observer_explain(
+			_("%s and any other PDF files are stored unchanged. If one contains "
+			  "personal data, you can delete it: %s\n"),
+			safe(i->files.at[pdf].path),
+			shell_command("trac attach --delete %s", hex).text);
 	}
 	left_out_print(i);
 	selective_logs_print(i);

@@ -6,6 +6,7 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/import/dates.h"
 #include "cli/workshop/import/dialogue.h"
+#include "proto/base/shell.h"
 
 /* --- a list that waits as a whole --- */
 
@@ -98,12 +99,14 @@ static void set_result(struct import *i, json_t *result)
 /* Other events may have been recorded in between. */
 static void suggest_undo(const struct batch *b)
 {
-	char first[REFERENCE_MAX];
+	char first[REFERENCE_MAX], range[2 * REFERENCE_MAX];
 	for (unsigned k = b->result.runs; b->result.runs <= 5 && k-- > 0;) {
 		const struct batch_run *run = &b->result.run[k];
-		observer_explain(_("To undo this import: trac undo %s-%llu\n"),
-				 member_reference(b->member, b->epoch, run->first, first),
-				 (unsigned long long)(run->first + run->count - 1));
+		snprintf(range, sizeof range, "%s-%llu",
+			 member_reference(b->member, b->epoch, run->first, first),
+			 (unsigned long long)(run->first + run->count - 1));
+		observer_explain(_("To undo this import: %s\n"),
+				 shell_command("trac undo %s", range).text);
 	}
 }
 

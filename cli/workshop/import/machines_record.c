@@ -10,6 +10,7 @@
 #include "cli/core/output/progress.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/import/evidence.h"
+#include "proto/base/shell.h"
 
 /*
  * --- is it known? ---
@@ -44,9 +45,10 @@ static int check_alike(struct client *c, const struct found_device *d, struct fa
 		is_typed &= l->ident[i].kind != TRAC__IDENTIFIER_KIND__UUID
 			    && l->ident[i].kind != TRAC__IDENTIFIER_KIND__BOARD_SERIAL;
 	query_clear(&k);
-	return !is_typed ? 0 : fault_set(f, FAULT_INPUT, MESSAGE_SIMILAR_SERIAL,
-			 d->serial, alike, alike,
-			 d->serial);
+	return !is_typed ? 0
+			 : fault_set(f, FAULT_INPUT, MESSAGE_SIMILAR_SERIAL, d->serial, alike,
+				     shell_command("%s", alike).text,
+				     shell_command("%s", d->serial).text);
 }
 
 /* Refuses a machine that may be one that is known under another identifier, or that gives the
@@ -102,10 +104,9 @@ static int known_machine_check(const struct import *i, const struct found_device
 	if (*d->chassis_serial && !value_same(TRAC__IDENTIFIER_KIND__SERIAL, d->serial, "",
 					      d->chassis_serial, "")
 	    && value_names_device(c, d->chassis_serial))
-		return fault_set(
-			f, FAULT_INPUT,
-			MESSAGE_SAME_CHASSIS,
-			d->chassis_serial, d->chassis_serial, *d->serial ? d->serial : d->uuid);
+		return fault_set(f, FAULT_INPUT, MESSAGE_SAME_CHASSIS, d->chassis_serial,
+				 shell_command("%s", d->chassis_serial).text,
+				 shell_command("%s", *d->serial ? d->serial : d->uuid).text);
 	return d->serial[0] ? check_alike(c, d, f) : 0;
 }
 

@@ -5,6 +5,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/import/evidence.h"
+#include "proto/base/shell.h"
 
 /* The last run on that disk; NULL if the tool did not work on it. */
 static const struct report_wipe *last_run(const struct report *report, unsigned disk)
@@ -58,11 +59,10 @@ static int check_disk(struct import *i, const struct import_file *file,
 	if (rc == 0 && is_success && has_data)
 		rc = wipe_order_find(i, file, run, holder, disk->serial, &order, f);
 	if (*order.later_failure)
-		fault_set(
-			&why, FAULT_INPUT,
-			"a failed wipe is dated after this one, but a bench's clock may be in UTC. If "
-			"you know that the failure came first, run trac undo %s",
-			order.later_failure);
+		fault_set(&why, FAULT_INPUT,
+			  "a failed wipe is dated after this one, but a bench's clock may be in "
+			  "UTC. If you know that the failure came first, run %s",
+			  shell_command("trac undo %s", order.later_failure).text);
 	else if (rc == 0 && is_success)
 		rc = wipe_explain_void(i, holder, disk, &why, f);
 	const bool is_left = is_known ? has_data : has_failed || !report->wipe_count;

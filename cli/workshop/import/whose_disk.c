@@ -21,6 +21,7 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/import/evidence.h"
 #include "proto/base/array.h"
+#include "proto/base/shell.h"
 #include "proto/device/device.h"
 #include "proto/history/history.h"
 #include "proto/ident/ident.h"
@@ -368,13 +369,15 @@ int disk_whose(struct import *i, struct import_file *file, const struct host *h,
 		rc = medium_by_usb(disk, f);
 	if (rc == 0 && disk->is_eui_open && wipe && wipe->result == TRAC__OUTCOME__SUCCESS
 	    && !asked.is_recorded)
-		rc = fault_set(f, FAULT_INPUT, "the disk %s may already be recorded without its "
-					       "serial number, because Windows reports another ID, "
-					       "the EUI. To see the disks of its device, run trac "
-					       "show %s. If this disk is listed, copy its EUI, and "
-					       "add medium.wwn=EUI when you accept this wipe. If "
-					       "not, accept the wipe unchanged",
-					       disk->serial, file->found.device.serial);
+		rc = fault_set(
+			f, FAULT_INPUT,
+			"the disk %s may already be recorded without its serial number, "
+			"because Windows reports another ID, the EUI. To see the disks of its "
+			"device, run %s. If this disk is listed, copy its EUI, and add "
+			"medium.wwn=EUI when you accept this wipe. If not, accept the wipe "
+			"unchanged",
+			disk->serial,
+			shell_command("trac show %s", file->found.device.serial).text);
 	if (rc == 0)
 		rc = whose_find(i, file, disk, &asked, out, f);
 	if (rc == 0 && wipe && !asked.is_recorded)

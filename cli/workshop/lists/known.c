@@ -23,6 +23,7 @@
 #include "cli/workshop/files/report.h"
 #include "cli/workshop/lists/register.h"
 #include "proto/base/array.h"
+#include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
@@ -840,11 +841,10 @@ void known_explain_list(const struct list_plan *i)
 				 "twice\n"),
 		    plan_name(i), date_text(b->at_ms, b->zone_minutes, i->request->french, day),
 		    number_text(b->rows, i->request->french, n));
-	observer_explain(_("To see the first event from the earlier import of this list: "
-				 "trac show %s\n"
-				 "If the same devices have arrived a second time, import the list "
-				 "with --again.\n"),
-		    b->event);
+	observer_explain(
+		_("To see the first event from the earlier import of this list: %s\n"
+		  "If the same devices have arrived a second time, import the list with --again.\n"),
+		shell_command("trac show %s", b->event).text);
 }
 
 json_t *known_list_json(const struct list_plan *i)

@@ -40,7 +40,7 @@ came MA0TEST002 2026-03-02 device_type=laptop
 gone MA0TEST001
 gone MA0TEST002
 certified
-told 'device_type=TYPE year=YYYY'
+told ' type=TYPE year=YYYY'
 told 'TYPE is one of desktop, laptop, tablet'
 untold 'type=other '
 if trac alpha record identified serial=MA0TEST001 maker=HP device_type=TYPE >"$WORK/out" 2>&1
