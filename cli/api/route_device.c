@@ -65,10 +65,14 @@ static int handle_history(struct api_call *call, struct fault *f)
 static int handle_bundle(struct api_call *call, struct fault *f)
 {
 	struct query q;
+	struct buffer bundle = { .max = BUNDLE_WIDE_BYTES_MAX };
 	int rc = look_up(call, &q, f);
 	if (rc == 0)
+		rc = query_write_bundle(&q, &bundle, f);
+	if (rc == 0)
 		rc = api_respond(call, 200, "application/octet-stream",
-				 (struct span){ q.bytes.data, q.bytes.used }, f);
+				 (struct span){ bundle.data, bundle.used }, f);
+	buffer_clear(&bundle);
 	query_clear(&q);
 	return rc;
 }

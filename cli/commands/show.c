@@ -85,6 +85,17 @@ static int attest(const struct context *c, const char *query, bool detail, struc
 	return 0;
 }
 
+static int write_proof(const struct query *k, const char *file, struct fault *f)
+{
+	struct buffer bundle = { .max = BUNDLE_WIDE_BYTES_MAX };
+	int rc = query_write_bundle(k, &bundle, f);
+	if (rc == 0)
+		rc = file_write(file, (struct span){ bundle.data, bundle.used }, 0644, FILE_KEEP,
+				f);
+	buffer_clear(&bundle);
+	return rc;
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const char *query = a->operand[0], *file = given(a, "proof");
@@ -110,8 +121,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		rc = show_print(c, &k, detail, query, f);
 	if (rc == 0 && file)
-		rc = file_write(file, (struct span){ k.bytes.data, k.bytes.used }, 0644, FILE_KEEP,
-				f);
+		rc = write_proof(&k, file, f);
 	if (rc == 0 && file && !c->json && !c->quiet) {
 		fprintf(c->out,
 			_("\n"

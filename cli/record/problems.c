@@ -13,7 +13,7 @@
 
 static const char *find_example(const struct form *form, const char *field, char room[EXAMPLE_ROOM])
 {
-	const struct field *member = form_member_at(form, 0);
+	const struct member *member = form_member_at(form, 0);
 	const ProtobufCFieldDescriptor *d = form_field(form->kind, field);
 	struct form_step step;
 	if (member && form_asks_member(form, field))

@@ -28,7 +28,7 @@ static void write_workshops(const struct form *form, struct buffer *out)
 {
 	enum { LISTED_MAX = 8 };
 	unsigned i = 0;
-	for (const struct field *m; i < LISTED_MAX && (m = form_member_at(form, i)); i++)
+	for (const struct member *m; i < LISTED_MAX && (m = form_member_at(form, i)); i++)
 		write_format(out, "%s%s", i ? ", " : "", m->name);
 	if (form_member_at(form, i))
 		write_format(out, "%s", _(", or another that trac members lists"));

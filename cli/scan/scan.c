@@ -320,13 +320,12 @@ static void ask_about_first(struct scan *b)
 	struct fault ignored;                  /* an event without an identifier is refused later */
 	talk_clear(s);
 	*s = (struct talk){ .form = *b->all.device, .is_typed = true };
-	s->form.known.ident = s->form.known.workshops = (struct fields){ 0 };
+	s->form.known.ident = (struct fields){ 0 };
 	s->form.given = s->form.event = (struct fields){ 0 };
 	/* No answer for all devices can name a disk of the first one. */
 	s->form.known.storage.disk = NULL;
 	s->form.known.storage.disks = 0;
 	fields_copy(&s->form.known.ident, &b->all.device->known.ident, &ignored);
-	fields_copy(&s->form.known.workshops, &b->all.device->known.workshops, &ignored);
 	talk_start(s);
 	talk_kind_propose(s);
 }

@@ -107,7 +107,7 @@ void talk_write_choices(const struct form *form, const struct form_step *step, s
 	if ((is_word && !is_return) || (tests && !form_grid_at(form->known.status.type, 0)))
 		form_append_words(tests ? functions : d->descriptor, form->french, out);
 	for (unsigned i = 0; asks_member && form_member_at(form, i); i++)
-		form_append_choice(i + 1, safe(form_member_at(form, i)->value), out);
+		form_append_choice(i + 1, safe(form_member_title(form_member_at(form, i))), out);
 	if (tests || is_word || asks_member)
 		write_format(out, "\n");
 }

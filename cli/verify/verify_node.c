@@ -86,6 +86,7 @@ static void print_verdicts(struct context *c, const struct verdicts *all)
 static int verify_devices(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct verdicts all = { .devices = json_array(), .is_complete = true };
+	query_verify_in_full();
 	int rc = numbers_check(c->home, a->operand, (unsigned)a->count, add_verdict, &all, f);
 	if (rc < 0) {
 		fault_prefix(f, "there is no file \"%s\", and the lookup of a device failed",

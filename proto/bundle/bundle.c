@@ -110,8 +110,9 @@ static int check_form(const Trac__Bundle *b, struct fault *f)
 }
 
 /* Verifies the member log. It is complete, so its root is computed from the entries and no paths
- * are needed. */
-static int prove_members(const struct registry *r, const Trac__ProvedLog *log, struct fault *f)
+ * are needed. `signer` receives the key that has signed the checkpoint. */
+static int prove_members(const struct registry *r, const Trac__ProvedLog *log,
+			 struct verifier *signer, struct fault *f)
 {
 	struct frontier frontier;
 	struct head head;
@@ -125,8 +126,11 @@ static int prove_members(const struct registry *r, const Trac__ProvedLog *log, s
 		return fault_set(f, FAULT_UNPROVED, "nothing in the proof bundle can be verified: "
 						    "its member log \"%s\" has no checkpoint",
 						    log->origin);
-	if (registry_open(r, registry_log(r), span_from(&log->checkpoint), &head, f))
+	if (head_parse(&head, span_from(&log->checkpoint), f)
+	    || registry_check_head(r, registry_log(r), &head, signer, f)) {
+		f->code = FAULT_UNPROVED;
 		return fault_prefix(f, "cannot verify the list of members in the proof bundle");
+	}
 	if (head.c.size != log->n_entry)
 		return fault_set(f, FAULT_UNPROVED, "the member log \"%s\" in the proof bundle is "
 						    "incomplete: it has %zu entries, but its "
@@ -154,18 +158,28 @@ static int prove_members(const struct registry *r, const Trac__ProvedLog *log, s
 	return 0;
 }
 
-static int fold_members(struct registry *r, const Trac__ProvedLog *log, struct fault *f)
+static int check_last_key(const struct registry *r, const Trac__ProvedLog *log, struct fault *f)
 {
 	struct checkpoint c;
-	if (prove_members(r, log, f))
+	if (checkpoint_open(&c, span_from(&log->checkpoint), registry_verifier(r), f))
+		return fault_prefix(f, "cannot verify the list of members in the proof bundle");
+	return 0;
+}
+
+static int fold_members(struct registry *r, const Trac__ProvedLog *log, bool trusts_node,
+			struct fault *f)
+{
+	struct verifier signer;
+	if (prove_members(r, log, &signer, f))
 		return -1;
 	for (size_t i = 0; i < log->n_entry; i++) {
-		if (registry_apply(r, i, span_from(&log->entry[i]->bytes), f))
+		const struct span statement = span_from(&log->entry[i]->bytes);
+		if ((trusts_node ? registry_replay : registry_apply)(r, i, statement, f))
 			return fault_prefix(f, "log \"%s\", entry %zu", log->origin, i);
 	}
 	/* a key that was taken from a succession line must also be in the log */
-	if (checkpoint_open(&c, span_from(&log->checkpoint), registry_verifier(r), f))
-		return fault_prefix(f, "cannot verify the list of members in the proof bundle");
+	if (memcmp(signer.key, registry_verifier(r)->key, KEY_SIZE) != 0)
+		return check_last_key(r, log, f);
 	return 0;
 }
 
@@ -259,6 +273,12 @@ static int prove_entry(struct proving *p, const Trac__ProvedEntry *e,
 	return 0;
 }
 
+static bool is_checkpoint_verified(const struct member_log *kept, const Trac__ProvedLog *log)
+{
+	return span_equal(span_from(&log->checkpoint),
+			  (struct span){ kept->checkpoint.data, kept->checkpoint.used });
+}
+
 /* Which key signed that log, and who vouches for it. */
 static int prove_vouches(struct opened_bundle *b, const struct proving *p, struct fault *f)
 {
@@ -271,7 +291,9 @@ static int prove_vouches(struct opened_bundle *b, const struct proving *p, struc
 	to->has_end = p->has_end;
 	if (!p->is_signed)
 		return 0;
-	if (cosign_read(&to->vouches, &p->head.note, b->registry, f)) {
+	if (b->shared && !p->author && is_checkpoint_verified(b->shared, p->log)) {
+		to->vouches = b->shared->vouches;
+	} else if (cosign_read(&to->vouches, &p->head.note, b->registry, f)) {
 		f->code = FAULT_UNPROVED;
 		return fault_prefix(f, "log \"%s\"", to->origin);
 	}
@@ -401,7 +423,7 @@ out:
 }
 
 static int open_members(struct opened_bundle *b, const uint8_t authority_key[KEY_SIZE],
-			struct fault *f)
+			bool trusts_node, struct fault *f)
 {
 	if (!network_name_is_valid(b->message->network))
 		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: its network name is "
@@ -410,7 +432,7 @@ static int open_members(struct opened_bundle *b, const uint8_t authority_key[KEY
 	if (!b->folded)
 		return fault_set(f, FAULT_FULL, "not enough memory for the members of a proof "
 						"bundle");
-	if (fold_members(b->folded, b->message->members, f))
+	if (fold_members(b->folded, b->message->members, trusts_node, f))
 		return -1;
 	if (registry_count(b->registry) == 0)
 		return fault_set(f, FAULT_UNPROVED, "nothing in the proof bundle can be verified: "
@@ -447,8 +469,8 @@ static int open_form(struct opened_bundle *b, struct span bytes, int flags, stru
 static int open_all(struct opened_bundle *b, struct span bytes, int flags,
 		    const uint8_t authority_key[KEY_SIZE], struct fault *f)
 {
-	if (open_form(b, bytes, flags, f) == 0 && open_members(b, authority_key, f) == 0 &&
-	    open_logs(b, f) == 0)
+	if (open_form(b, bytes, flags, f) == 0 && open_members(b, authority_key, false, f) == 0
+	    && open_logs(b, f) == 0)
 		return 0;
 	bundle_clear(b);
 	return -1;
@@ -464,6 +486,80 @@ int bundle_open_in_place(struct opened_bundle *b, struct span bytes,
 			 const uint8_t authority_key[KEY_SIZE], struct fault *f)
 {
 	return open_all(b, bytes, UNPACK_BORROW_BYTES, authority_key, f);
+}
+
+/* Returns true if `kept` can take the place of the bundle's member log. */
+static bool is_same_log(const struct member_log *kept, const Trac__Bundle *m,
+			const uint8_t authority_key[KEY_SIZE])
+{
+	struct head head;
+	struct fault ignored; /* open_members() reports it. */
+	if (!kept || head_parse(&head, span_from(&m->members->checkpoint), &ignored) < 0
+	    || !hash_equal(&head.c.root, &kept->root))
+		return false;
+	if (!kept->registry)
+		return m->members->n_entry == 0;
+	return memcmp(kept->authority_key, authority_key, KEY_SIZE) == 0
+	       && head.c.size == registry_size(kept->registry)
+	       && !strcmp(m->network, registry_network(kept->registry))
+	       && !strcmp(m->members->origin, registry_verifier(kept->registry)->name);
+}
+
+/* Gives the bundle the entries of that log, and verifies what was not verified before. */
+static int borrow_members(struct opened_bundle *b, struct member_log *kept,
+			  const uint8_t authority_key[KEY_SIZE], bool trusts_node, struct fault *f)
+{
+	Trac__ProvedLog *log = b->message->members;
+	b->shared = member_log_share(kept);
+	b->registry = kept->registry;
+	log->entry = kept->message->entry;
+	log->n_entry = kept->message->n_entry;
+	if (kept->registry && is_checkpoint_verified(kept, log))
+		return 0;
+	if (kept->registry)
+		return check_last_key(kept->registry, log, f);
+	if (check_log(log, f) || open_members(b, authority_key, trusts_node, f))
+		return -1;
+	memcpy(kept->authority_key, authority_key, KEY_SIZE);
+	kept->registry = b->folded;
+	b->folded = NULL;
+	return 0;
+}
+
+static int open_kept_members(struct opened_bundle *b, const uint8_t authority_key[KEY_SIZE],
+			     bool trusts_node, struct member_log **kept, struct fault *f)
+{
+	if (!is_same_log(*kept, b->message, authority_key)) {
+		struct buffer packed = { .max = BUNDLE_WIDE_BYTES_MAX };
+		pack(b->message->members, &packed);
+		member_log_release(*kept);
+		*kept = member_log_read(&packed, f);
+	}
+	if (!*kept) {
+		f->code = FAULT_UNPROVED;
+		return fault_prefix(f, "cannot verify the list of members in the proof bundle");
+	}
+	if (borrow_members(b, *kept, authority_key, trusts_node, f) == 0)
+		return 0;
+	member_log_release(*kept);
+	*kept = NULL;
+	return -1;
+}
+
+int bundle_open_own(struct opened_bundle *b, struct span bytes,
+		    const uint8_t authority_key[KEY_SIZE], bool trusts_node,
+		    struct member_log **kept, struct fault *f)
+{
+	if (open_form(b, bytes, UNPACK_BORROW_BYTES, f)
+	    || open_kept_members(b, authority_key, trusts_node, kept, f) || open_logs(b, f)) {
+		bundle_clear(b);
+		return -1;
+	}
+	buffer_reset(&b->shared->checkpoint);
+	write_bytes(&b->shared->checkpoint, b->message->members->checkpoint.data,
+		    b->message->members->checkpoint.len);
+	b->shared->vouches = b->log[0].vouches;
+	return 0;
 }
 
 int bundle_open_among(struct opened_bundle *b, struct span bytes, const struct registry *members,
@@ -514,6 +610,7 @@ void bundle_clear(struct opened_bundle *b)
 	free(b->log);
 	free(b->fork);
 	registry_destroy(b->folded);
+	member_log_release(b->shared);
 	unpack_free(b->message);
 	memset(b, 0, sizeof *b);
 }

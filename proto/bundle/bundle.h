@@ -6,6 +6,7 @@
 #ifndef TRAC_BUNDLE_BUNDLE_H
 #define TRAC_BUNDLE_BUNDLE_H
 
+#include "proto/bundle/member_log.h"
 #include "proto/fork/evidence.h"
 #include "proto/members/cosign.h"
 #include "proto/members/registry.h"
@@ -77,6 +78,7 @@ struct proved_fork {
 struct opened_bundle {
 	const struct registry *registry;   /* of its member log, or as given */
 	struct registry *folded;        /* owned; NULL: registry is borrowed */
+	struct member_log *shared;      /* set by bundle_open_own(), which borrows from it */
 	Trac__Bundle *message;          /* owned */
 	unsigned count;
 	struct proved_entry *entry;     /* owned; grouped by log, ordered by index */
@@ -97,6 +99,17 @@ int bundle_open(struct opened_bundle *b, struct span bytes,
 /* The same without copying the entries and proofs: bytes must outlive b. */
 int bundle_open_in_place(struct opened_bundle *b, struct span bytes,
 			 const uint8_t authority_key[KEY_SIZE], struct fault *f);
+/*
+ * Like bundle_open_in_place(), for an answer of this node's tracd. With `trusts_node`, the hubs'
+ * signatures in admissions are not verified again.
+ *
+ * *kept is NULL, or the member log of an earlier answer. If it has the root that the bundle states,
+ * it takes the place of the bundle's own entries, which may be missing. Otherwise it is released
+ * and replaced. It becomes NULL if the member log is invalid.
+ */
+int bundle_open_own(struct opened_bundle *b, struct span bytes,
+		    const uint8_t authority_key[KEY_SIZE], bool trusts_node,
+		    struct member_log **kept, struct fault *f);
 /* The same as bundle_open() for an answer to somebody who has the member log: it holds only its
  * checkpoint, and members, which must outlive b, is the rest. */
 int bundle_open_among(struct opened_bundle *b, struct span bytes, const struct registry *members,

@@ -195,6 +195,14 @@ int registry_apply(struct registry *r, uint64_t index, struct span statement, st
 	return 0;
 }
 
+int registry_replay(struct registry *r, uint64_t index, struct span statement, struct fault *f)
+{
+	r->is_replaying = true;
+	const int rc = registry_apply(r, index, statement, f);
+	r->is_replaying = false;
+	return rc;
+}
+
 /* --- the registry --- */
 
 struct registry *registry_create(const char *network, const uint8_t authority_key[KEY_SIZE])

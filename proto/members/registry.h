@@ -74,7 +74,10 @@ void registry_destroy(struct registry *r);
  * member). It is applied completely or refused.
  */
 int registry_apply(struct registry *r, uint64_t index, struct span statement, struct fault *f);
-/* The same checks without applying the statement. */
+/* The same for a log that this node's tracd has applied. It does not verify again the signature of
+ * the hub that requested an admission. */
+int registry_replay(struct registry *r, uint64_t index, struct span statement, struct fault *f);
+/* The checks of registry_apply(), without applying the statement. */
 int registry_check(const struct registry *r, struct span statement, struct fault *f);
 
 uint64_t registry_size(const struct registry *r);       /* number of statements applied */

@@ -88,8 +88,8 @@ int check_petition(const struct registry *r, const Trac__Admit *admit, struct ch
 	if (!member_may_admit(hub, m->commune))
 		return reason_set(f, REFUSAL_REGION, hub->name, m->name,
 				  m->commune[0] ? m->commune : "unknown");
-	if (admit->signature.len != SIGNATURE_SIZE ||
-	    petition_check(r->network, hub, m, admit->signature.data, f))
+	if (admit->signature.len != SIGNATURE_SIZE
+	    || (!r->is_replaying && petition_check(r->network, hub, m, admit->signature.data, f)))
 		return fault_set(f, FAULT_UNPROVED, "the admission request for \"%s\" is not "
 				 "signed by the key of hub \"%s\". The hub must send a new request",
 				 m->name, hub->name);

@@ -32,6 +32,7 @@ struct registry {
 	uint64_t size;
 	Trac__Statement__BodyCase last; /* kind of the last statement */
 	bool keeps_households;
+	bool is_replaying; /* during registry_replay() */
 	unsigned count, room;
 	struct member *member;          /* owned; room of them */
 	unsigned closed_count, closed_room;

@@ -1,14 +1,25 @@
 # shellcheck shell=bash
-# Admits many workshops at once. Sourced by run.sh and year.sh, after tests/net/lib.sh.
+# Admits many workshops at once. Source it after tests/net/lib.sh.
 
-# admit_workshops COUNT: creates the homes w1 to wCOUNT in $WORK/crowd, and admits them
+# admit_workshops COUNT [HUB]: creates the homes w1 to wCOUNT in $WORK/crowd, and admits them. With
+# a hub from make_inviting_hub, that hub signs each admission, as it does after an invitation.
 admit_workshops() {
-	local n home=$WORK/crowd requests=()
+	local n home=$WORK/crowd hub=${2:-}
 	mkdir "$home"
 	for ((n = 1; n <= $1; n++)); do
-		echo "--home $home/w$n init workshop --authority $VKEY --name w$n --peer $JOIN"
+		echo "--home $home/w$n init workshop --authority $VKEY --name w$n --peer $JOIN" \
+			"${hub:+--commune 31555}"
 		echo "--home $home/w$n member request -o $home/w$n/request"
+		[ -z "$hub" ] ||
+			echo "--home $WORK/$hub member petition $home/w$n/request -o $home/w$n/petition"
 	done | "$BUILD/bench/many" >/dev/null
-	for ((n = 1; n <= $1; n++)); do requests+=("$home/w$n/request"); done
-	trac authority member admit "${requests[@]}" >/dev/null
+	seq -f "$home/w%g/$([ "$hub" ] && echo petition || echo request)" "$1" |
+		xargs -d '\n' -n 1000 "$BIN/trac" --home "$WORK/authority" member admit >/dev/null
+}
+
+# make_inviting_hub NAME: starts a hub that may request the admission of workshops in Toulouse
+make_inviting_hub() {
+	start_hubs "$1"
+	trac authority member delegate "$1" 76 >/dev/null
+	joined "$1"
 }

@@ -124,17 +124,9 @@ int lookup_read_known(const struct query *k, const char *typed, bool french,
 {
 	const struct brief b = { .view = &k->view, .french = french };
 	const struct lives *lives = &k->view.lives;
-	const struct registry *r = k->view.bundle.registry;
 	struct buffer text;
 	int rc = 0;
 	*known = (struct form_known){ 0 };
-	/* A device can be sent to any workshop or hub that has not left the network. */
-	for (unsigned i = 0; r && rc == 0 && i < registry_count(r); i++) {
-		const struct member *m = registry_member(r, i);
-		const char *title = *m->title ? m->title : m->name;
-		if (m->role != TRAC__ROLE__AUTHORITY && m->revoked_from == REVOKED_NEVER)
-			rc = fields_add(&known->workshops, m->name, title, f);
-	}
 	buffer_init(&text, sizeof known->summary - 1);
 	for (unsigned i = 0; i < lives->count && rc == 0; i++) {
 		if (!life_is_meant(&lives->life[i], typed))

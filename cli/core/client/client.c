@@ -10,7 +10,6 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "cli/core/client/members_copy.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
@@ -579,69 +578,27 @@ void client_await_hubs(void)
 	awaits_hubs = true;
 }
 
-static int lookup_ask(struct client *c, Trac__LookupRequest *lookup, struct buffer *out,
-		      struct reach *reach, struct fault *f)
+Trac__Reply *client_lookup(struct client *c, Trac__LookupRequest *lookup,
+			   const struct hash *members_root, struct buffer *bundle, struct fault *f)
 {
 	Trac__Request request = TRAC__REQUEST__INIT;
 	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
 	request.lookup = lookup;
-	struct members_copy copy;
-	members_copy_read(&copy, c->home);
-	request.has_members_root = copy.root.size > 0;
-	request.members_root = (ProtobufCBinaryData){ copy.root.size, (uint8_t *)copy.root.data };
-	Trac__Reply *r = ask_patiently(c, &request, out, f);
+	request.has_members_root = members_root != NULL;
+	if (members_root)
+		request.members_root = (ProtobufCBinaryData){ HASH_SIZE,
+							      (uint8_t *)members_root->b };
+	lookup->is_patient = awaits_hubs && lookup->scope == TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE;
+	lookup->has_is_patient = lookup->is_patient;
+	Trac__Reply *r = ask_patiently(c, &request, bundle, f);
 	/* An older tracd refuses a field that it does not know. */
 	if (r && r->refusal && r->refusal->code == FAULT_INPUT
 	    && (request.has_members_root || lookup->has_is_patient)) {
 		unpack_free(r);
 		request.has_members_root = lookup->has_is_patient = false;
-		r = ask_patiently(c, &request, out, f);
+		r = ask_patiently(c, &request, bundle, f);
 	}
-	int rc = !r || reply_refused(r, TRAC__REPLY__BODY_BUNDLE, f) ? -1 : 0;
-	if (rc == 0)
-		members_copy_apply(&copy, c->home, out);
-	members_copy_clear(&copy);
-	if (r && reach)
-		*reach = reach_of_reply(r);
-	unpack_free(r);
-	if (rc == 0 && out->failed)
-		rc = fault_set(f, FAULT_IO, "out of memory");
-	return rc;
-}
-
-int client_lookup(struct client *c, const char *query, Trac__LookupScope scope,
-		  struct buffer *out, struct reach *reach, struct fault *f)
-{
-	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
-	lookup.query = (char *)query;
-	lookup.has_scope = true;
-	lookup.scope = scope;
-	lookup.is_patient = awaits_hubs && scope == TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE;
-	lookup.has_is_patient = lookup.is_patient;
-	return lookup_ask(c, &lookup, out, reach, f);
-}
-
-int client_lookup_year(struct client *c, const char *donor, unsigned year, struct buffer *out,
-		       struct reach *reach, struct fault *f)
-{
-	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
-	lookup.query = (char *)donor;
-	lookup.has_scope = lookup.has_year = true;
-	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
-	lookup.year = year;
-	return lookup_ask(c, &lookup, out, reach, f);
-}
-
-int client_lookup_list(struct client *c, char *const *device, unsigned count, bool asks_hubs,
-		       struct buffer *out, struct reach *reach, struct fault *f)
-{
-	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
-	lookup.has_here = lookup.here = !asks_hubs;
-	lookup.has_scope = true;
-	lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
-	lookup.device = (char **)device;
-	lookup.n_device = count;
-	return lookup_ask(c, &lookup, out, reach, f);
+	return r;
 }
 
 Trac__Reply *client_recipients(const char *home, Trac__RecipientsRequest *q, struct fault *f)

@@ -19,6 +19,7 @@
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
 #include "proto/base/limits.h"
+#include "proto/tree/tree.h"
 #include "proto/wire/control.pb-c.h"
 #include "proto/wire/event.pb-c.h"
 
@@ -108,16 +109,11 @@ void client_log_removals(const char *home);
 /* From now on, a lookup of a device that this node does not know waits some seconds for hubs that
  * are slow to respond. Without this call it gives up early, because recording must not wait. */
 void client_await_hubs(void);
-/* Looks up query and appends the bundle of the reply, not yet verified, to out. reach may
- * be NULL. */
-int client_lookup(struct client *c, const char *query, Trac__LookupScope scope, struct buffer *out,
-		  struct reach *reach, struct fault *f);
-/* The same for the devices of a donor that have an event within a year of that one. */
-int client_lookup_year(struct client *c, const char *donor, unsigned year, struct buffer *out,
-		       struct reach *reach, struct fault *f);
-/* The same for a list of devices. */
-int client_lookup_list(struct client *c, char *const *device, unsigned count, bool asks_hubs,
-		       struct buffer *out, struct reach *reach, struct fault *f);
+/* Sends a lookup for query_fetch(). Returns the reply, which may be a refusal, or NULL. `bundle`
+ * receives the packed bundle, which is not verified. It may lack the entries of a member log with
+ * that root, which may be NULL. */
+Trac__Reply *client_lookup(struct client *c, Trac__LookupRequest *lookup,
+			   const struct hash *members_root, struct buffer *bundle, struct fault *f);
 
 /* Sends a request about the private data of recipients, on a connection of its own. */
 Trac__Reply *client_recipients(const char *home, Trac__RecipientsRequest *q, struct fault *f);

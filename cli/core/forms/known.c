@@ -14,7 +14,6 @@
 void form_known_clear(struct form_known *k)
 {
 	fields_clear(&k->ident);
-	fields_clear(&k->workshops);
 	free(k->storage.disk);
 	if (k->life && !k->is_shared) {
 		query_clear(k->life);

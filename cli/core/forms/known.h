@@ -68,7 +68,6 @@ struct form_known {
 	struct query *life;  /* its recorded events; owned unless is_shared */
 	bool is_shared;
 	const struct life *chosen; /* its history in `life`, or NULL if the identifier selects it */
-	struct fields workshops;   /* owned; the title of each member, by name */
 	char alike[TEXT_MAX + 1];  /* a known identifier that resembles the new one */
 	char inside[6 * TEXT_MAX]; /* known identifiers that contain the new one */
 

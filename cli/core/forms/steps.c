@@ -646,28 +646,57 @@ bool form_asks_member(const struct form *s, const char *field)
 	return s->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT && !strcmp(field, "recipient");
 }
 
-const struct field *form_member_at(const struct form *s, unsigned i)
+const char *form_member_title(const struct member *m)
 {
-	const struct fields *l = &s->known.workshops;
-	for (unsigned at = 0; at < l->count; at++) {
-		if (strcmp(l->at[at].name, s->member) != 0 && i-- == 0)
-			return &l->at[at];
+	return *m->title ? m->title : m->name;
+}
+
+/* Iterates over the workshops and hubs that have not left the network. Begin with *at at 0. */
+static const struct member *next_member(const struct form *s, unsigned *at)
+{
+	const struct registry *r = s->known.life ? s->known.life->view.bundle.registry : NULL;
+	while (r && *at < registry_count(r)) {
+		const struct member *m = registry_member(r, (*at)++);
+		if (m->role != TRAC__ROLE__AUTHORITY && member_may_link(m))
+			return m;
 	}
 	return NULL;
+}
+
+const struct member *form_member_at(const struct form *s, unsigned i)
+{
+	const struct member *m;
+	for (unsigned at = 0; (m = next_member(s, &at));) {
+		if (strcmp(m->name, s->member) != 0 && i-- == 0)
+			break;
+	}
+	return m;
+}
+
+static bool is_own_title(const struct form *s, const char *typed)
+{
+	const struct member *m;
+	for (unsigned at = 0; (m = next_member(s, &at));) {
+		if (!strcmp(m->name, s->member))
+			return word_is(typed, form_member_title(m));
+	}
+	return false;
 }
 
 /* The only workshop that is called so, wholly or by a word of its title; NULL: none, or several. */
 static const char *member_called(const struct form *s, const char *typed)
 {
-	const struct field *other;
+	const struct member *other;
 	const char *found = NULL;
 	unsigned count = 0;
-	for (unsigned i = 0; (other = form_member_at(s, i)); i++) {
+	for (unsigned i = 0; (other = next_member(s, &i));) {
 		char title[TITLE_MAX + 1], *at = title, *word;
 		bool has_word = false;
-		if (!strcmp(typed, other->name) || word_is(typed, other->value))
+		if (!strcmp(other->name, s->member))
+			continue;
+		if (!strcmp(typed, other->name) || word_is(typed, form_member_title(other)))
 			return other->name;
-		snprintf(title, sizeof title, "%s", other->value);
+		snprintf(title, sizeof title, "%s", form_member_title(other));
 		while ((word = strsep(&at, " ")) != NULL)
 			has_word |= *word && word_is(typed, word);
 		found = has_word ? other->name : found;
@@ -697,15 +726,15 @@ static unsigned slips_to(const char *typed, const char *text)
 static const char *member_near(const struct form *s, const char *typed)
 {
 	char folded[TEXT_MAX + 1];
-	const struct fields *l = &s->known.workshops;
+	const struct member *m;
 	const char *best = NULL;
 	unsigned least = UINT_MAX;
 	fold_capitals(typed, folded);
-	for (unsigned i = 0; i < l->count; i++) {
-		const unsigned name = slips_to(folded, l->at[i].name);
-		const unsigned title = slips_to(folded, l->at[i].value);
+	for (unsigned i = 0; (m = next_member(s, &i));) {
+		const unsigned name = slips_to(folded, m->name);
+		const unsigned title = slips_to(folded, form_member_title(m));
 		const unsigned slips = name < title ? name : title;
-		best = slips < least ? l->at[i].value : best;
+		best = slips < least ? form_member_title(m) : best;
 		least = slips < least ? slips : least;
 	}
 	return best;
@@ -717,13 +746,13 @@ static int read_member(const struct form *s, const char *line, char out[FORM_LIN
 		       struct fault *f)
 {
 	char *end;
-	const char *own = fields_value(&s->known.workshops, s->member);
 	const unsigned long number = strtoul(line, &end, 10);
-	if (!strcmp(line, s->member) || (own && word_is(line, own)))
+	if (!strcmp(line, s->member) || is_own_title(s, line))
 		return fault_set(f, FAULT_INPUT, _("you entered this workshop itself. Enter the "
 						   "workshop that receives the device"));
-	const struct field *listed = !*end && number && number <= FORM_MEMBERS_SHOWN
-		? form_member_at(s, (unsigned)number - 1) : NULL;
+	const struct member *listed = !*end && number && number <= FORM_MEMBERS_SHOWN
+					      ? form_member_at(s, (unsigned)number - 1)
+					      : NULL;
 	const char *name = listed ? listed->name : member_called(s, line);
 	const char *near = name || strlen(line) > TEXT_MAX ? NULL : member_near(s, line);
 	if (near)

@@ -80,8 +80,10 @@ int form_read_words(const struct form *s, const char *field, const ProtobufCEnum
 
 /* Whether the answer to a question about s->kind is a workshop. */
 bool form_asks_member(const struct form *s, const char *field);
-/* Workshop i beside this one, its name and title; NULL past the last. */
-const struct field *form_member_at(const struct form *s, unsigned i);
+/* Returns the i-th other member to which a device can be sent, or NULL after the last. */
+const struct member *form_member_at(const struct form *s, unsigned i);
+/* Returns the member's title, or its name if it has none. */
+const char *form_member_title(const struct member *m);
 /* More workshops are no list that anybody reads; their names are still understood. */
 #define FORM_MEMBERS_SHOWN 30
 

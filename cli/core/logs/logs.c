@@ -21,7 +21,7 @@ static int registry_read(struct held *h, const char *origin, struct txn *t, stru
 			return fault_set(f, FAULT_IO,
 				"entry %llu of the member log is missing from the database. Run "
 				"trac store check", (unsigned long long)i);
-		if (registry_apply(h->registry, i, statement, f) < 0)
+		if (registry_replay(h->registry, i, statement, f) < 0)
 			return fault_prefix(f, "entry %llu of the member log",
 					    (unsigned long long)i);
 	}

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/core/privacy/erase.h"
+#include "cli/core/provenance/provenance.h"
 #include "proto/event/event.h"
 #include "proto/wire/unpack.h"
 #include "store/private/people.h"
@@ -104,16 +105,13 @@ static bool has_event(const Trac__Bundle *bundle, const char *reference)
 /* What nobody can tell now counts as there. */
 static bool is_left(struct client *c, const char *reference)
 {
-	struct buffer b;
+	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	struct query k;
 	struct fault ignored;
-	buffer_init(&b, BUNDLE_BYTES_MAX);
-	Trac__Bundle *bundle = NULL;
-	if (client_lookup(c, reference, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, &b, NULL, &ignored) == 0)
-		bundle = unpack(&trac__bundle__descriptor, (struct span){ b.data, b.used },
-				UNPACK_KEEP_UNKNOWN, &ignored);
-	const bool left = !bundle || has_event(bundle, reference);
-	unpack_free(bundle);
-	buffer_clear(&b);
+	lookup.query = (char *)reference;
+	const bool left = query_fetch(&k, c, &lookup, &ignored) < 0
+			  || has_event(k.view.bundle.message, reference);
+	query_clear(&k);
 	return left;
 }
 

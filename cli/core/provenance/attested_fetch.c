@@ -7,7 +7,6 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
-#include "cli/core/provenance/internal.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/wire/unpack.h"
 
@@ -147,15 +146,10 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 		observer_notice(_("The file has too many events for a hub to confirm that it is "
 				  "complete. Create several files with fewer devices.\n"));
 	}
-	if (rc == 0) {
-		const struct span all = { c.all.data, c.all.used };
-		if (all.size)
-			query_unshare(k);
-		attestations_attach(all, &k->bytes);
-		rc = c.all.failed || k->bytes.failed
-			     ? fault_set(f, FAULT_IO, "no memory")
-			     : completeness_check(out, &v->bundle, all, claim, f);
-	}
-	buffer_clear(&c.all);
+	buffer_clear(&k->attestations);
+	k->attestations = c.all;
+	if (rc == 0)
+		rc = completeness_check(out, &v->bundle, (struct span){ c.all.data, c.all.used },
+					claim, f);
 	return rc;
 }

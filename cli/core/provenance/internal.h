@@ -4,22 +4,17 @@
 
 #include "cli/core/provenance/provenance.h"
 
-/* Must be called before anything is appended to bytes, which may move them. */
-void query_unshare(struct query *k);
 /* Sets `asked` for one identifier or reference of a list lookup. Returns the part if the text
  * identifies a part and no device, or else NULL. */
 const struct part_life *view_select(struct view *v, const char *text);
-/* Takes step 2. The bundle must outlive the view. */
-int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
-		struct fault *f);
+/* Takes step 2 for v->bytes, which come from the tracd at `home`. */
+int view_verify_own(struct view *v, const char *home, struct fault *f);
 /* For a caller that needs the events to choose the texts for view_fold(). Until then, event[i] is
  * entry i of the bundle, without typed texts, or NULL if the entry is not an event. */
 int view_decode(struct view *v, struct fault *f);
 /* Reads and folds the events again with these texts. Unless asks_all is set, the serial numbers
  * that were asked for also replace their shared codes. The bundle stays open. */
 int view_fold(struct view *v, struct texts *typed, struct fault *f);
-/* Sets the node that was asked, whose version of a claimed device is then the one that is meant. */
-int view_set_home(struct view *v, const char *home, struct fault *f);
 /* Replaces hand-overs with their complete versions from the private database. */
 int view_complete(struct view *v, const ProtobufCBinaryData *whole, size_t count, struct fault *f);
 

@@ -5,8 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/core/home/home.h"
-#include "cli/core/provenance/internal.h"
 #include "proto/device/device.h"
 #include "proto/history/history.h"
 #include "proto/ident/ident.h"
@@ -19,25 +17,17 @@
 
 int known_look(const struct client *c, const char *value, struct view *v, struct fault *f)
 {
-	struct verifier authority;
-	char network[NETWORK_MAX + 1];
-	struct buffer bundle;
-	if (home_authority(c->home, &authority, network, f) < 0)
-		return -1;
-	buffer_init(&bundle, BUNDLE_BYTES_MAX);
-	/* the connection is used, and stays as it is */
-	int rc = client_lookup((struct client *)c, value, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE,
-			       &bundle, NULL, f);
-	const bool unproved = rc < 0 && f->code == FAULT_UNPROVED;
-	struct texts *typed = typed_open(c->home);
-	if (rc == 0)
-		rc = view_open(v, (struct span){ bundle.data, bundle.used }, authority.key, typed,
-			       f);
-	if (rc == 0)
-		rc = view_set_home(v, c->home, f);
-	typed_close(typed);
-	buffer_clear(&bundle);
-	return unproved ? 0 : rc;
+	const struct query_request q = { .client = (struct client *)c, .text = value };
+	struct query k;
+	const int rc = query_run(&k, &q, f);
+	if (rc == 0) {
+		*v = k.view;
+		return 0;
+	}
+	const bool awaits_admission = query_awaits_admission(&k, f);
+	query_clear(&k);
+	*v = (struct view){ 0 };
+	return awaits_admission ? 0 : -1;
 }
 
 static bool has_serial(const struct life *l, const char *value)

@@ -3,8 +3,8 @@
  *
  * A lookup has three steps, all within query_run():
  * 1. tracd returns a bundle: the entries about a device, a lot or a donor, with their proofs.
- * 2. The bundle is verified against the authority's key, because tracd and the hubs are not
- *    trusted.
+ * 2. The bundle is verified against the authority's key. tracd is trusted only for the signatures
+ *    of hubs in admissions. A process verifies each member log once.
  * 3. Its events get their private texts back, and proto/history computes their histories.
  *
  * The result is a view, which front ends only read. A file from an auditor takes steps 2 and 3
@@ -26,6 +26,7 @@
 #include "proto/wire/control.pb-c.h"
 
 struct view {
+	struct buffer bytes; /* the packed bundle, if `bundle` points into it */
 	struct opened_bundle bundle;
 	unsigned count;      /* the entries that are valid events */
 	unsigned unreadable; /* the other entries */
@@ -60,20 +61,26 @@ struct query_request {
 	Trac__LookupScope scope; /* the meaning of `text`; by default, a device or a reference */
 	char *const *list;       /* identifiers or references, which the result borrows */
 	unsigned count;
-	bool is_local; /* Hubs are not asked about the list. */
+	bool is_local; /* Hubs are not asked. */
 	unsigned year; /* for a donor: only the devices with an event within a year of it */
 	query_choose_texts *choose_texts; /* by default, all texts of the node at `home` */
 	void *context;
 };
 
 struct query {
-	struct buffer bytes; /* the bundle as it was received */
-	struct view view;    /* It points into `viewed`, or into `bytes` if that is empty. */
-	struct buffer viewed;
+	struct view view;
+	struct buffer attestations; /* see attested_fetch() */
+	int64_t until_ms;           /* the end of a part of a watchlist, or INT64_MAX */
 };
 
 /* An empty result is not an error. */
 int query_run(struct query *k, const struct query_request *q, struct fault *f);
+/* Takes steps 1 and 2, so that only the bundle of the view is set. Every lookup uses this call. */
+int query_fetch(struct query *k, struct client *c, Trac__LookupRequest *lookup, struct fault *f);
+/* From now on, this process trusts tracd for nothing. */
+void query_verify_in_full(void);
+/* Takes step 3. Of the request, only the choice of texts counts. */
+int query_fold(struct query *k, const struct query_request *q, struct fault *f);
 /* The short form of query_run() for one text. */
 int query_ask(struct query *k, const char *home, const char *query, Trac__LookupScope scope,
 	      struct fault *f);
@@ -81,6 +88,11 @@ int query_ask(struct query *k, const char *home, const char *query, Trac__Lookup
  * count, which may be NULL. */
 int query_read(struct query *k, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	       const struct query_request *q, struct fault *f);
+/* The same for a bundle from the tracd at `home`. It takes over the buffer. */
+int query_read_own(struct query *k, struct buffer *bundle, const char *home,
+		   const struct query_request *q, struct fault *f);
+/* Appends the bundle for others to verify, with the whole member log and the attestations. */
+int query_write_bundle(const struct query *k, struct buffer *out, struct fault *f);
 /* A lookup by reference returns only that event and its corrections. If it is about one device,
  * this call replaces the result with the device's whole history. */
 int query_whole(struct query *k, const char *home, struct fault *f);
@@ -157,7 +169,7 @@ int claim_of_certificate(struct claim *out, const struct view *v, const struct d
 #define ATTESTED_LOOKUPS_MAX 3
 
 /*
- * Asks hubs to attest the claim, and adds the attestations that count to k->bytes. Having none is
+ * Asks hubs to attest the claim, and adds the attestations that count to the query. Having none is
  * not an error. Returns 1, and adds nothing, if the caller should repeat its lookup and this call;
  * attempt counts these calls from 1. After the last one, such a hub is left out with a notice.
  * Call completeness_clear() in any case.

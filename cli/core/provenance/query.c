@@ -15,8 +15,9 @@
 #include "proto/redaction/leaves.h"
 #include "proto/wire/unpack.h"
 
-static int fold(struct view *v, const struct query_request *q, struct fault *f)
+int query_fold(struct query *k, const struct query_request *q, struct fault *f)
 {
+	struct view *v = &k->view;
 	struct texts *typed = NULL;
 	if (q->choose_texts)
 		return view_decode(v, f) < 0 || q->choose_texts(q->context, v, &typed, f) < 0 ? -1
@@ -27,54 +28,42 @@ static int fold(struct view *v, const struct query_request *q, struct fault *f)
 	return rc;
 }
 
-/* An answer about something else is proved, too: all that it says is true, but of that. */
-static int query_check(const struct query *k, const char *asked, struct fault *f)
+static Trac__LookupRequest make_lookup(const struct query_request *q)
 {
-	const char *answered = k->view.bundle.message->query;
-	if (answered && !strcmp(answered, asked))
-		return 0;
-	return fault_set(f, FAULT_UNPROVED, "the query was for \"%s\", but the answer is about "
-					    "\"%s\", so it was rejected. The node that answered is "
-					    "faulty or dishonest", asked,
-			 answered ? answered : "");
-}
-
-static int fetch(struct query *k, struct client *c, const struct query_request *q, struct fault *f)
-{
-	const Trac__LookupScope scope = q->scope ? q->scope : TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE;
-	struct verifier authority;
-	char network[NETWORK_MAX + 1];
-	struct reach reach = { .need = POLICY_DEFAULT };
-	if (q->text && (strlen(q->text) > TEXT_MAX || !text_is_clean(q->text, strlen(q->text))))
-		return fault_set(f, FAULT_USAGE, "the identifier must be plain text of at most %d "
-						 "bytes",
-				 TEXT_MAX);
-	if (home_authority(c->home, &authority, network, f) < 0)
-		return -1;
-	int rc = q->year ? client_lookup_year(c, q->text, q->year, &k->bytes, &reach, f)
-		: q->text ? client_lookup(c, q->text, scope, &k->bytes, &reach, f)
-		: client_lookup_list(c, q->list, q->count, !q->is_local, &k->bytes, &reach, f);
-	if (rc == 0)
-		rc = view_verify(&k->view, (struct span){ k->bytes.data, k->bytes.used },
-				 authority.key, f);
-	if (rc == 0 && q->text)
-		rc = query_check(k, q->text, f);
-	k->view.home = c->home;
-	k->view.reach = scope == TRAC__LOOKUP_SCOPE__LOOKUP_WATCH ? reach_of_list(reach) : reach;
-	k->view.listed = q->list;
-	k->view.listed_count = q->count;
-	return rc;
+	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
+	lookup.has_scope = true;
+	lookup.has_here = lookup.here = q->is_local;
+	lookup.has_year = q->year != 0;
+	lookup.year = q->year;
+	lookup.query = (char *)q->text;
+	lookup.device = (char **)q->list;
+	lookup.n_device = q->count;
+	if (q->year)
+		lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_DONOR;
+	else if (!q->text)
+		lookup.scope = TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
+	else
+		lookup.scope = q->scope ? q->scope : TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE;
+	return lookup;
 }
 
 int query_run(struct query *k, const struct query_request *q, struct fault *f)
 {
+	Trac__LookupRequest lookup = make_lookup(q);
 	struct client own = { .fd = -1 };
-	*k = (struct query){ .bytes = { .max = BUNDLE_WIDE_BYTES_MAX } };
+	*k = (struct query){ 0 };
+	if (q->text && (strlen(q->text) > TEXT_MAX || !text_is_clean(q->text, strlen(q->text))))
+		return fault_set(f, FAULT_USAGE,
+				 "the identifier must be plain text of at most %d "
+				 "bytes",
+				 TEXT_MAX);
 	if (!q->client && client_open(&own, q->home, f) < 0)
 		return -1;
-	const int rc = fetch(k, q->client ? q->client : &own, q, f);
+	const int rc = query_fetch(k, q->client ? q->client : &own, &lookup, f);
 	client_close(&own);
-	return rc < 0 ? rc : fold(&k->view, q, f);
+	k->view.listed = q->list;
+	k->view.listed_count = q->count;
+	return rc < 0 ? rc : query_fold(k, q, f);
 }
 
 int query_ask(struct query *k, const char *home, const char *query,
@@ -87,17 +76,39 @@ int query_ask(struct query *k, const char *home, const char *query,
 int query_read(struct query *k, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	       const struct query_request *q, struct fault *f)
 {
-	*k = (struct query){ .bytes = { .max = BUNDLE_WIDE_BYTES_MAX } };
-	write_bytes(&k->bytes, bundle.data, bundle.size);
-	if (k->bytes.failed)
+	struct view *v = &k->view;
+	*k = (struct query){ .view = { .bytes.max = BUNDLE_WIDE_BYTES_MAX,
+				       .home = q->home,
+				       .reach.need = POLICY_DEFAULT } };
+	write_bytes(&v->bytes, bundle.data, bundle.size);
+	if (v->bytes.failed)
 		return fault_set(f, FAULT_INPUT, "the proof file (bundle) has %zu bytes, more than "
 						 "the limit of %d",
 				 bundle.size, BUNDLE_WIDE_BYTES_MAX);
-	bundle = (struct span){ k->bytes.data, k->bytes.used };
-	if (view_verify(&k->view, bundle, authority_key, f) < 0)
+	bundle = (struct span){ v->bytes.data, v->bytes.used };
+	if (bundle_open_in_place(&v->bundle, bundle, authority_key, f) < 0)
 		return -1;
-	k->view.home = q->home;
-	return fold(&k->view, q, f);
+	return query_fold(k, q, f);
+}
+
+int query_read_own(struct query *k, struct buffer *bundle, const char *home,
+		   const struct query_request *q, struct fault *f)
+{
+	*k = (struct query){
+		.view = { .bytes = *bundle, .home = q->home, .reach.need = POLICY_DEFAULT }
+	};
+	buffer_init(bundle, bundle->max);
+	return view_verify_own(&k->view, home, f) < 0 ? -1 : query_fold(k, q, f);
+}
+
+int query_write_bundle(const struct query *k, struct buffer *out, struct fault *f)
+{
+	pack(k->view.bundle.message, out);
+	attestations_attach((struct span){ k->attestations.data, k->attestations.used }, out);
+	if (out->failed)
+		return fault_set(f, FAULT_LIMIT, "the answer is larger than the limit of %zu bytes",
+				 out->max);
+	return 0;
 }
 
 /* Leaves only the device asked for that has this entry. false: none has it. */
@@ -186,23 +197,13 @@ int query_refuse_unknown(const struct query *k, const char *typed, struct fault 
 
 bool query_awaits_admission(const struct query *k, const struct fault *f)
 {
-	return f->code == FAULT_UNPROVED && k->bytes.used == 0;
+	return f->code == FAULT_UNPROVED && k->view.bytes.used == 0;
 }
 
 void query_clear(struct query *k)
 {
 	view_clear(&k->view);
-	buffer_clear(&k->bytes);
-	buffer_clear(&k->viewed);
-}
-
-void query_unshare(struct query *k)
-{
-	if (k->viewed.data)
-		return;
-	k->viewed = k->bytes;
-	buffer_init(&k->bytes, k->viewed.max);
-	write_bytes(&k->bytes, k->viewed.data, k->viewed.used);
+	buffer_clear(&k->attestations);
 }
 
 /* Prefers identifiers that people can read on the case; -1: identifies a part, not the device. */

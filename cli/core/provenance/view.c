@@ -26,8 +26,12 @@ static void clear_events(struct view *v)
 	free(v->event);
 	free(v->entry);
 	free(v->asked);
-	*v = (struct view){ .bundle = v->bundle, .reach = v->reach, .home = v->home,
-			    .asks_all = v->asks_all, .listed = v->listed,
+	*v = (struct view){ .bytes = v->bytes,
+			    .bundle = v->bundle,
+			    .reach = v->reach,
+			    .home = v->home,
+			    .asks_all = v->asks_all,
+			    .listed = v->listed,
 			    .listed_count = v->listed_count };
 }
 
@@ -35,6 +39,7 @@ void view_clear(struct view *v)
 {
 	clear_events(v);
 	bundle_clear(&v->bundle);
+	buffer_clear(&v->bytes);
 	*v = (struct view){ 0 };
 }
 
@@ -135,13 +140,6 @@ static void prefer_own(struct view *v)
 	lives_prefer(&v->lives, member);
 }
 
-int view_set_home(struct view *v, const char *home, struct fault *f)
-{
-	v->home = home;
-	prefer_own(v);
-	return view_ask(v, f);
-}
-
 /* Restores the typed texts under one lock for many events. Writers wait a few milliseconds. */
 static void restore_texts(struct texts *typed, Trac__Event **event, unsigned count)
 {
@@ -170,13 +168,6 @@ static int restore_asked(struct view *v)
 		restore_texts(asked, v->event, v->bundle.count);
 	typed_close(asked);
 	return rc;
-}
-
-int view_verify(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
-		struct fault *f)
-{
-	*v = (struct view){ .reach = { .need = POLICY_DEFAULT } };
-	return bundle_open_in_place(&v->bundle, bundle, authority_key, f);
 }
 
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],

@@ -99,11 +99,12 @@ static bool is_unknown(const Trac__Event *e, const struct device_status *device,
 /* Lists up to three members, the most similar name first. */
 static void find_nearest(const struct batch *b, const char *name, struct queued_event *out)
 {
-	const struct fields *all = &b->queue->events.members;
+	const struct registry *all = b->queue->events.members->registry;
 	const char *chosen[NEAREST_MAX] = { 0 };
 	for (unsigned n = 0; n < NEAREST_MAX; n++) {
-		for (const struct field *m = all->at; m < all->at + all->count; m++) {
-			bool is_free = strcmp(m->name, b->member) != 0;
+		for (unsigned i = 0; i < registry_count(all); i++) {
+			const struct member *m = registry_member(all, i);
+			bool is_free = member_may_link(m) && strcmp(m->name, b->member) != 0;
 			for (unsigned k = 0; k < n; k++)
 				is_free &= chosen[k] != m->name;
 			if (is_free
@@ -120,15 +121,17 @@ static void find_nearest(const struct batch *b, const char *name, struct queued_
 /* An organisation's number names no member. A standalone workshop knows no other member. */
 static void check_addressee(const struct batch *b, struct queued_event *one, const char *name)
 {
-	const struct event_set *s = &b->queue->events;
+	const struct member_log *members = b->queue->events.members;
+	if (!members)
+		return;
+	const struct member *m = registry_by_name(members->registry, name);
 	const bool is_lower_case = *name >= 'a' && *name <= 'z';
 	const bool is_number = !name[strspn(name, "0123456789 ")] || rna_is_valid(name);
 	const bool is_name = is_lower_case || (b->options.checks_numbers && !is_number);
-	if (fields_value(&s->revoked, name)) {
+	if (m && !member_may_link(m)) {
 		one->warnings.text[WARNING_REVOKED_RECIPIENT] =
 			N_("the addressee has left the network, and cannot record the arrival");
-	} else if (s->members.count > 1 && !fields_value(&s->members, name) && is_name
-		   && !alias_is(name)) {
+	} else if (!m && registry_count(members->registry) > 1 && is_name && !alias_is(name)) {
 		one->warnings.text[WARNING_UNKNOWN_RECIPIENT] =
 			N_("no member has the addressee's name, so nobody can record the arrival");
 		one->is_tolerated[WARNING_UNKNOWN_RECIPIENT] = !is_lower_case;

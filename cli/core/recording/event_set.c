@@ -52,8 +52,7 @@ void event_set_clear(struct event_set *s)
 	buffer_clear(&s->key_items);
 	hashtable_clear(&s->by_key);
 	fields_clear(&s->authors);
-	fields_clear(&s->members);
-	fields_clear(&s->revoked);
+	member_log_release(s->members);
 	*s = (struct event_set){ 0 };
 }
 
@@ -170,15 +169,8 @@ struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EV
 
 static int add_recorded(struct event_set *s, const struct view *v, struct fault *f)
 {
-	const struct registry *members = v->bundle.registry;
-	const bool is_first = !s->members.count;
-	for (unsigned i = 0; is_first && members && i < registry_count(members); i++) {
-		const struct member *m = registry_member(members, i);
-		const int rc = fields_add(member_may_link(m) ? &s->members : &s->revoked, m->name,
-					  m->name, f);
-		if (rc < 0)
-			return -1;
-	}
+	member_log_release(s->members);
+	s->members = member_log_share(v->bundle.shared);
 	for (const struct life_input *input = v->input; input < v->input + v->count; input++) {
 		const ProtobufCBinaryData *id = &input->event->id;
 		const struct item *known = id->len == EVENT_ID_SIZE

@@ -8,6 +8,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/fields/fields.h"
 #include "proto/base/hashtable.h"
+#include "proto/bundle/member_log.h"
 #include "proto/history/history.h"
 
 #define EVENT_SET_ALL UINT32_MAX
@@ -18,7 +19,7 @@ struct event_set {
 	struct hashtable by_key;
 	struct buffer key_items; /* the item of each key in by_key, as uint32_t */
 	struct fields authors;   /* Histories point to these names, also while the set grows. */
-	struct fields members, revoked; /* the present and former ones that lookups have shown */
+	struct member_log *members; /* of the last lookup, or NULL */
 	uint32_t unsent_count;
 	uint32_t search; /* marks the items that the current search has found */
 };

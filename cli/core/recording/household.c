@@ -86,22 +86,19 @@ static int64_t later_tried_ms(struct batch *b, const char *device, int64_t last,
 static int64_t last_ms(struct batch *b, const char *device, int64_t from_ms, int64_t to_ms)
 {
 	Trac__LookupRequest lookup = TRAC__LOOKUP_REQUEST__INIT;
-	Trac__Request request = TRAC__REQUEST__INIT;
+	struct query k;
 	int64_t last = from_ms - 1;
 	struct fault ignored;
 	if (!device || b->client.fd < 0)
 		return last;
 	lookup.query = (char *)device;
 	lookup.has_here = lookup.here = true;
-	request.body_case = TRAC__REQUEST__BODY_LOOKUP;
-	request.lookup = &lookup;
-	Trac__Reply *r = client_ask(&b->client, &request, &ignored);
-	if (!r || reply_refused(r, TRAC__REPLY__BODY_BUNDLE, &ignored))
+	if (query_fetch(&k, &b->client, &lookup, &ignored) < 0)
 		last = identifier_is_known(&b->client, device) ? to_ms - 1 : last;
 	else
-		for (size_t i = 0; i < r->bundle->n_log; i++)
-			last = later_ms(r->bundle->log[i], last, to_ms);
-	unpack_free(r);
+		for (size_t i = 0; i < k.view.bundle.message->n_log; i++)
+			last = later_ms(k.view.bundle.message->log[i], last, to_ms);
+	query_clear(&k);
 	return b->options.is_dry_run ? later_tried_ms(b, device, last, to_ms) : last;
 }
 

@@ -408,7 +408,10 @@ static int fill_glpi(struct proof_work *w, struct fault *f)
 /* Makes the files in memory. */
 static int proof_fill(struct proof_work *w, struct fault *f)
 {
-	const struct span bundle = { w->query.bytes.data, w->query.bytes.used };
+	buffer_init(&w->bundle, BUNDLE_WIDE_BYTES_MAX);
+	if (query_write_bundle(&w->query, &w->bundle, f) < 0)
+		return -1;
+	const struct span bundle = { w->bundle.data, w->bundle.used };
 	w->frame.title = title_of(w);
 	w->frame.proved = &w->query.view.bundle;
 	w->frame.view = &w->query.view;
@@ -474,9 +477,7 @@ static bool replace_bundle(struct proof_work *w, struct buffer *bundle)
 	const struct query_request q = { .home = w->home,
 					 .choose_texts = take_typed,
 					 .context = w };
-	const int rc = query_read(&w->query, (struct span){ bundle->data, bundle->used },
-				  w->authority.key, &q, &ignored);
-	buffer_clear(bundle);
+	const int rc = query_read_own(&w->query, bundle, w->home, &q, &ignored);
 	w->query.view.reach = reach;
 	if (rc == 0 && select_devices(w, &ignored) == 0)
 		proof_summary_write(&w->proof, w->proof.total.announced, &after);
@@ -552,7 +553,7 @@ int proof_make(struct proof_work *w, struct fault *f)
 		return 0;
 	w->replaces = access(w->pdf_path, F_OK) == 0 || access(w->bundle_path, F_OK) == 0;
 	/* write the bundle first, so that the PDF never exists without the file that it names */
-	if (write_file(w->bundle_path, &w->query.bytes, f) < 0
+	if (write_file(w->bundle_path, &w->bundle, f) < 0
 	    || (w->book.used && write_file(w->book_path, &w->book, f) < 0)
 	    || (w->request->with_glpi && write_glpi(w, f) < 0)
 	    || (w->request->with_reports && proof_write_reports(w, f) < 0))

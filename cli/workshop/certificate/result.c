@@ -241,6 +241,7 @@ void certificate_clear(struct certificate *c)
 		return;
 	donor_clear(&w->proof);
 	query_clear(&w->query);
+	buffer_clear(&w->bundle);
 	buffer_clear(&w->pdf);
 	buffer_clear(&w->note);
 	buffer_clear(&w->book);

@@ -184,7 +184,7 @@ static int take_answer(struct asking *a, const struct query *q, struct donor_cho
 
 static int ask_named(struct asking *a, struct fault *f)
 {
-	struct query q = { .bytes = { 0 } };
+	struct query q = { 0 };
 	struct proof_choice named;
 	const struct choice_request request = { .donor = a->choice->donor, .lot = a->choice->lot };
 	int rc = choice_read(&named, &request, a->choice->home, f);

@@ -49,23 +49,17 @@ json_t *feed_event_json(const struct view *v, const struct life_input *input)
 
 static int add_events(const char *home, const Trac__Bundle *bundle, json_t *events, struct fault *f)
 {
-	char network[NETWORK_MAX + 1];
-	struct verifier authority;
-	struct buffer bytes;
-	struct view v = { 0 };
-	buffer_init(&bytes, BUNDLE_WIDE_BYTES_MAX);
+	struct buffer bytes = { .max = BUNDLE_WIDE_BYTES_MAX };
+	struct query k;
+	const struct view *v = &k.view;
 	pack(bundle, &bytes);
-	int rc = bytes.failed ? fault_set(f, FAULT_IO, "not enough memory")
-			      : home_authority(home, &authority, network, f);
-	if (rc == 0)
-		rc = view_open(&v, (struct span){ bytes.data, bytes.used }, authority.key, NULL, f);
-	for (unsigned i = 0; rc == 0 && i < v.count; i++) {
-		if (!is_bookkeeping(v.event[i])
-		    && json_array_append_new(events, feed_event_json(&v, &v.input[i])))
+	int rc = query_read_own(&k, &bytes, home, &(struct query_request){ 0 }, f);
+	for (unsigned i = 0; rc == 0 && i < v->count; i++) {
+		if (!is_bookkeeping(v->event[i])
+		    && json_array_append_new(events, feed_event_json(&k.view, &v->input[i])))
 			rc = fault_set(f, FAULT_IO, "not enough memory");
 	}
-	view_clear(&v);
-	buffer_clear(&bytes);
+	query_clear(&k);
 	return rc;
 }
 

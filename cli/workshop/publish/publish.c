@@ -171,16 +171,11 @@ static int files_make(struct folder *w, struct fault *f)
 	return 0;
 }
 
-int publish_members(const char *home, struct buffer *out, struct fault *f)
+int publish_members(const char *home, struct query *k, struct buffer *out, struct fault *f)
 {
-	struct client client;
-	int rc;
-	if (client_open(&client, home, f) < 0)
+	if (query_ask(k, home, "tracd-publication", TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f) < 0)
 		return -1;
-	rc = client_lookup(&client, "tracd-publication", TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, out,
-			   NULL, f);
-	client_close(&client);
-	return rc;
+	return query_write_bundle(k, out, f);
 }
 
 int publish_sign(const char *home, const struct publication *p, struct buffer *note,
@@ -224,7 +219,10 @@ static int sign(const char *home, struct folder *w, struct fault *f)
 	}
 	if (publish_sign(home, &p, &w->file[NOTE].bytes, f) < 0)
 		return -1;
-	return publish_members(home, &w->file[MEMBERS].bytes, f);
+	struct query members;
+	const int rc = publish_members(home, &members, &w->file[MEMBERS].bytes, f);
+	query_clear(&members);
+	return rc;
 }
 
 /* --- the same again --- */

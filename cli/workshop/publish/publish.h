@@ -9,6 +9,7 @@
 #include <limits.h>
 
 #include "cli/core/indicators/indicators.h"
+#include "cli/core/provenance/provenance.h"
 #include "proto/publication/publication.h"
 
 /* The most places in a table: all départements, and an unknown one. */
@@ -36,8 +37,9 @@ int publish_write(const struct publish_request *q, struct publish_result *out, s
 /* Has tracd sign the months, the threshold and the files of p, and appends the note. */
 int publish_sign(const char *home, const struct publication *p, struct buffer *note,
 		 struct fault *f);
-/* Appends a bundle with only the member log, which proves who signed. */
-int publish_members(const char *home, struct buffer *out, struct fault *f);
+/* Appends a bundle with only the member log, which proves who signed. The caller clears the lookup
+ * `k`, also after a failure. */
+int publish_members(const char *home, struct query *k, struct buffer *out, struct fault *f);
 
 /* Returns the numbers that a publication would now contain, or NULL. A month is year * 12 + month -
  * 1. */

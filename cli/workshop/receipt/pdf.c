@@ -373,19 +373,22 @@ static int sign(const char *home, struct buffer *pdf, struct fault *f)
 	Trac__ReceiptRequest q = TRAC__RECEIPT_REQUEST__INIT;
 	Trac__Reply *r = NULL;
 	struct query members;
+	struct buffer bundle = { .max = BUNDLE_BYTES_MAX };
 	struct hash hash;
 	hash_bytes(pdf->data, pdf->used, &hash);
 	q.has_document_sha256 = true;
 	q.document_sha256 = (ProtobufCBinaryData){ HASH_SIZE, hash.b };
 	/* No receipt has this reference, so the bundle contains only the member log. */
-	if (query_ask(&members, home, "members", TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT, f) == 0)
+	if (query_ask(&members, home, "members", TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT, f) == 0
+	    && query_write_bundle(&members, &bundle, f) == 0)
 		r = receipt_ask(home, &q, f);
 	if (r)
 		pdf_signature_add(pdf, (struct span){ r->receipt->note.data, r->receipt->note.len },
-				  (struct span){ members.bytes.data, members.bytes.used });
+				  (struct span){ bundle.data, bundle.used });
 	const int rc = r ? client_check_operation(f) : -1;
 	unpack_free(r);
 	query_clear(&members);
+	buffer_clear(&bundle);
 	return pdf->failed ? fault_set(f, FAULT_IO, "not enough memory") : rc;
 }
 

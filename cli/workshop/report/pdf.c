@@ -33,7 +33,7 @@ static const struct pdf_style secondary = { .size = 9, .grey = PDF_GREY };
 
 struct author {
 	struct buffer bundle; /* owned */
-	struct opened_bundle members;
+	struct query members;
 	const struct member *member;
 	char network[NETWORK_MAX + 1], key[VKEY_TEXT_MAX];
 };
@@ -48,15 +48,11 @@ static int find_author(const char *home, struct author *s, struct fault *f)
 	char name[MEMBER_NAME_MAX + 1];
 	struct verifier authority;
 	if (home_authority(home, &authority, s->network, f) < 0
-	    || publish_members(home, &s->bundle, f) < 0)
-		return -1;
-	const int rc = bundle_open(&s->members, (struct span){ s->bundle.data, s->bundle.used },
-				   authority.key, f);
-	if (rc < 0)
+	    || publish_members(home, &s->members, &s->bundle, f) < 0)
 		return -1;
 	verifier_format(&authority, s->key);
 	home_member(home, name);
-	s->member = registry_by_name(s->members.registry, name);
+	s->member = registry_by_name(s->members.view.bundle.registry, name);
 	return s->member ? 0 : fault_set(f, FAULT_INPUT, refusal_unknown_member, name);
 }
 
@@ -269,7 +265,7 @@ static void put_verify(struct pdf *pdf, const struct author *s)
 		 _("Drop the file on the page /verify of a hub, or run trac verify FILE.pdf "
 		   "--authority KEY."));
 	pdf_text(pdf, proof_key_advice(s->network),
-		 title_of(registry_member(s->members.registry, 0)));
+		 title_of(registry_member(s->members.view.bundle.registry, 0)));
 	pdf_write(pdf, &(struct pdf_style){ .size = 9, .is_bold = true }, PDF_MARGIN, PDF_WIDTH,
 		  s->key);
 }
@@ -340,7 +336,7 @@ int report_pdf(const char *home, const struct report *r, struct buffer *out, str
 			  (struct span){ s.bundle.data, s.bundle.used });
 	rc = out->failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
 out:
-	bundle_clear(&s.members);
+	query_clear(&s.members);
 	buffer_clear(&s.bundle);
 	buffer_clear(&note);
 	return rc;
