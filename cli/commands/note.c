@@ -9,6 +9,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/output/typed_text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
@@ -58,6 +59,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	for (int i = 1; i < a->count && used <= REMARK_MAX; i++)
 		used += (size_t)snprintf(text + used, REMARK_MAX + 2 - used, "%s%s",
 					 i > 1 ? " " : "", a->operand[i]);
+	if (typed_text_clean("note", text, f) < 0)
+		return -1;
 	int rc = query_ask(&k, c->home, a->operand[0], TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
 	if (rc == 0 && !k.view.lives.count)
 		rc = query_refuse_unknown(&k, a->operand[0], f);

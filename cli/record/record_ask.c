@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/core/output/text.h"
+#include "cli/core/output/typed_text.h"
 #include "cli/scan/scan.h"
 #include "cli/scan/talk.h"
 #include "cli/scan/talk_say.h"
@@ -50,10 +51,12 @@ static int read_disk(const struct form *form, const char *answer, char out[FORM_
 	return is_valid ? 0 : -1;
 }
 
-static int read_answer(const struct form *form, const char *answer, char out[FORM_LINE_MAX + 1],
+static int read_answer(const struct form *form, char *answer, char out[FORM_LINE_MAX + 1],
 		       struct fault *f)
 {
-	if (!*answer || !text_is_clean(answer, strlen(answer)))
+	if (typed_text_clean(form->asked, answer, f) < 0)
+		return -1;
+	if (!*answer)
 		return fault_set(f, FAULT_INPUT, "an answer is needed here");
 	if (form_disk_ask(form, form->asked))
 		return read_disk(form, answer, out, f);

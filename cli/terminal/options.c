@@ -10,6 +10,7 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/output/typed_text.h"
 #include "cli/terminal/grammar.h"
 #include "daemon/common/memory.h"
 #include "proto/base/bytes.h"
@@ -305,6 +306,17 @@ static const struct option_row *find_row(const struct verb *v, const struct opti
 	return is_file ? &output : &v->option[own];
 }
 
+/* The name of a file may contain a tab, so only the values that are texts are cleaned. */
+static bool takes_text(const struct option_row *row)
+{
+	static const char *const texts[] = { "DONOR", "LOT", "NAME", "REASON", "ROLE", "TEXT" };
+	for (size_t i = 0; row->value && i < sizeof texts / sizeof *texts; i++) {
+		if (!strcmp(row->value, texts[i]))
+			return true;
+	}
+	return false;
+}
+
 int arguments_read(struct context *c, const struct verb *v, int argc, char **argv,
 		   struct arguments *out, bool *help, struct fault *f)
 {
@@ -327,6 +339,8 @@ int arguments_read(struct context *c, const struct verb *v, int argc, char **arg
 		if (got == '?' || got == ':')
 			return refuse_option(&t, got, argv, v->name, f);
 		const struct option_row *row = find_row(v, shared, got);
+		if (row && takes_text(row) && typed_text_clean(row->name, optarg, f) < 0)
+			return -1;
 		if (row) {
 			if (given_add(out, row, optarg, f) < 0)
 				return -1;

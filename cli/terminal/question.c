@@ -7,6 +7,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
+#include "cli/core/output/typed_text.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/talk_command.h"
 #include "cli/terminal/wrap.h"
@@ -33,6 +34,10 @@ int question_ask(const struct context *c, struct question *q, char answer[ANSWER
 		q->was_asked = true;
 		if (person_answer(answer, f) < 0)
 			return -1;
+		if (typed_text_clean(_("the answer"), answer, f) < 0) {
+			observer_refuse_answer(f);
+			continue;
+		}
 		const enum talk_command command = talk_command(answer);
 		if (command == COMMAND_QUIT && q->item)
 			return fault_set(f, FAULT_USAGE,

@@ -15,6 +15,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/output/typed_text.h"
 #include "cli/web/ui.h"
 
 /* Points v->page to v, after it has moved or its language has changed. */
@@ -44,16 +45,17 @@ void visit_end(struct visit *v)
 
 /* --- what is asked --- */
 
-/* Whether each line of it is. */
-static bool is_clean(const char *text)
+/* A list has one device on each line, and keeps its line breaks. */
+static int add_argument(struct visit *v, const char *name, const char *value, struct fault *f)
 {
-	while (*text) {
-		const size_t size = strcspn(text, "\r\n\t");
-		if (!text_is_clean(text, size))
-			return false;
-		text += size + (text[size] != '\0');
-	}
-	return true;
+	const char *label = form_label(name);
+	const bool is_list = !strcmp(name, "devices") || !strcmp(name, "before");
+	char *line = strdup(value);
+	int rc = typed_text_clean(label ? label : name, line, f);
+	if (rc == 0)
+		rc = fields_add(&v->args, name, is_list ? value : line, f);
+	free(line);
+	return rc;
 }
 
 static int args_add(struct visit *v, const char *query, struct fault *f)
@@ -64,17 +66,8 @@ static int args_add(struct visit *v, const char *query, struct fault *f)
 		return 0;
 	if (evhttp_parse_query_str(query, &all) < 0)
 		return fault_set(f, FAULT_INPUT, "the address or form cannot be read");
-	for (const struct evkeyval *a = all.tqh_first; a && rc == 0; a = a->next.tqe_next) {
-		const char *label = form_label(a->key);
-		if (is_clean(a->value))
-			rc = fields_add(&v->args, a->key, a->value, f);
-		else if (label)
-			rc = fault_set(f, FAULT_INPUT,
-				"\"%s\" contains control characters. Type it again", label);
-		else
-			rc = fault_set(f, FAULT_INPUT,
-				"the text contains control characters. Type it again");
-	}
+	for (const struct evkeyval *a = all.tqh_first; a && rc == 0; a = a->next.tqe_next)
+		rc = add_argument(v, a->key, a->value, f);
 	evhttp_clear_headers(&all);
 	return rc;
 }

@@ -250,6 +250,17 @@ static int check_written(const char *name, const char *value, struct fault *f)
 	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", name, quote_text(value).text, why);
 }
 
+void draft_keep_hidden(struct draft *d)
+{
+	d->keeps_hidden = true;
+}
+
+bool draft_is_kept(const struct draft *d, const char *identifier)
+{
+	char visible[TEXT_MAX + 1];
+	return d->keeps_hidden && ident_visible(identifier, visible);
+}
+
 /* Adds one identifier to the device. name is the one that was typed. */
 static int add_identifier(struct draft *d, const char *name, int kind, char *value,
 			  struct fault *f)
@@ -262,7 +273,7 @@ static int add_identifier(struct draft *d, const char *name, int kind, char *val
 	void **to = draft_list_room(d, event, field, f);
 	if (!id || !to)
 		return -1;
-	if (strlen(value) <= TEXT_MAX) {
+	if (strlen(value) <= TEXT_MAX && !draft_is_kept(d, value)) {
 		if (value_identifier(name, kind, value, clean, f) < 0)
 			return -1;
 		memcpy(value, clean, strlen(clean) + 1);       /* it is never longer */
@@ -287,7 +298,7 @@ static int add_identifiers(struct draft *d, const char *name, int kind, const ch
 		value = both;
 	}
 	/* the comma of 1,23457E+12 divides nothing, nor does that of a scanned code */
-	if (strlen(value) <= TEXT_MAX) {
+	if (strlen(value) <= TEXT_MAX && !draft_is_kept(d, value)) {
 		if (value_identifier(name, 0, value, clean, f) < 0)
 			return -1;
 		value = clean;
@@ -356,7 +367,9 @@ static int set_owner(struct draft *d, const char *name, const char *value, struc
 {
 	char clean[VALUE_TEXT_SIZE];
 	const bool maker = strcmp(name, "maker") == 0;
-	if (maker && strlen(value) <= TEXT_MAX) {
+	if (strlen(value) > TEXT_MAX)
+		return check_written(name, value, f);
+	if (maker) {
 		ident_maker_typed(value, clean);
 		value = clean;
 	} else if (!maker && value_text(name, name, value, clean, f) == 0) {

@@ -10,11 +10,14 @@ struct draft {
 	Trac__Event event;
 	ProtobufCMessage *body;
 	int default_zone;
+	bool keeps_hidden;
 	char *maker, *scope;          /* for identifiers without their own */
 	struct chunk *memory;
 	size_t used;                  /* size of all chunks */
 };
 
+/* Returns true if the identifier must not be cleaned: see draft_keep_hidden(). */
+bool draft_is_kept(const struct draft *d, const char *identifier);
 /* Returns memory that lives as long as the draft. NULL: the event is too long. */
 void *draft_alloc(struct draft *d, size_t size, struct fault *f);
 char *draft_text(struct draft *d, const char *from, size_t size, struct fault *f);

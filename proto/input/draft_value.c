@@ -68,7 +68,7 @@ static int make_text(struct draft *d, const struct target *t, const char *text, 
 	int rc = value_text(t->name, t->field->name, text, clean, f);
 	if (rc < 0)
 		return -1;
-	if (rc == 0)
+	if (rc == 0 && !draft_is_kept(d, text))
 		text = clean;
 	if (!text_is_clean(text, strlen(text)))
 		return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", t->name, quote_text(text).text,

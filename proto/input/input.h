@@ -35,6 +35,9 @@ void draft_recorded(struct draft *d, int64_t recorded_ms);
 void draft_commune(struct draft *d, const char *commune);
 /* Leaves of the commune from which a device came its département: "31000", which is no commune. */
 void draft_origin_coarse(struct draft *d);
+/* Keeps identifiers with invisible characters as they are given. Released versions recorded some
+ * of them, and a cleaned identifier would be another device. */
+void draft_keep_hidden(struct draft *d);
 /* Sets the event time in ms and the zone in minutes. draft_set("date") does the same from text. */
 void draft_time(struct draft *d, int64_t time_ms, int zone_minutes);
 /* Packs the event and appends it to out. It may be invalid: call event_check() on the result. */

@@ -10,6 +10,9 @@
 #include "proto/event/reflect.h"
 #include "proto/input/value.h"
 
+const char statement_empty_result[] =
+	FAULT_WORDS("%1s is empty, and only a stated success counts. Write success or failure");
+
 /* --- fields --- */
 
 static bool is_among(const char *name, const char *list)
@@ -35,6 +38,11 @@ static const ProtobufCEnumDescriptor *find_values(const struct kind *k, const ch
 	if (k->tag == TRAC__EVENT__BODY_TESTED && !strcmp(name, "result"))
 		return &trac__outcome__descriptor;
 	return d && d->type == PROTOBUF_C_TYPE_ENUM ? d->descriptor : NULL;
+}
+
+bool statement_is_result(const char *name)
+{
+	return !strcmp(synonym_find("field", NULL, name).meaning, "result");
 }
 
 bool statement_is_field(const char *name)
@@ -232,6 +240,18 @@ static int add_all(struct statement *s, const struct fields *all, const char *ex
 	return rc < 0 ? -1 : finish(s, f);
 }
 
+/* An action implies its success only if the source has no place for a result. */
+static int check_result(const struct statement *s, const struct fields *empty, struct fault *f)
+{
+	const char *result = fields_value(&s->event, "result");
+	bool has_place = result;
+	if (!find_field(s->kind, "result") || (result && result[strspn(result, " ")]))
+		return 0;
+	for (unsigned i = 0; empty && i < empty->count; i++)
+		has_place |= statement_is_result(empty->at[i].name);
+	return has_place ? fault_set(f, FAULT_INPUT, statement_empty_result, "result") : 0;
+}
+
 const char *statement_action_key(const struct fields *fields)
 {
 	return fields_value(fields, "kind") ? "kind" : "action";
@@ -251,7 +271,7 @@ int statement_read_fields(struct statement *s, const struct fields *fields, stru
 		return fault_set(f, FAULT_INPUT,
 				 "%1s cannot apply to several devices. Record each one separately",
 				 key);
-	return 0;
+	return check_result(s, fields->empty, f);
 }
 
 void statement_clear(struct statement *s)
@@ -319,7 +339,7 @@ static int name_bare_word(const struct statement *s, const char *word, const cha
 	if (listings == 1 && (!*last_field || find_values(s->kind, last_field)))
 		return fields_add(out, field, word, f);
 	if (!listings && !*last_field)
-		return fields_add(out, STATED_DEVICE, word, f);
+		return fields_add_text(out, STATED_DEVICE, word, f);
 	if (listings > 1)
 		return fault_set(f, FAULT_USAGE, "\"%s\" is not FIELD=VALUE",
 				 quote_text(word).text);

@@ -29,12 +29,17 @@ struct statement {
 	bool has_unit_price;
 };
 
+/* The refusal of an action whose source has a place for the result, and leaves it empty. */
+extern const char statement_empty_result[];
+
 /* Finds the kind that a word names, or else its action, which is stored in *action. Returns NULL
  * and suggests another word if there is neither. */
 const struct kind *statement_find_kind(const char *word, const struct action **action,
 				       struct fault *f);
 /* Returns true if some action has a field of this name. */
 bool statement_is_field(const char *name);
+/* Returns true for a name of the field "result", such as "outcome". */
+bool statement_is_result(const char *name);
 bool statement_is_failure(const char *word);
 /* Writes the placeholder for a field's value in a proposed command: RESULT for result. Returns
  * `out`. statement_read_words() refuses that word. */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/core/output/clock.h"
+#include "cli/core/output/typed_text.h"
 #include "proto/base/array.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/check.h"
@@ -26,6 +27,9 @@ void fields_clear(struct fields *l)
 		free(l->at[i].name);
 		free(l->at[i].value);
 	}
+	if (l->empty)
+		fields_clear(l->empty);
+	free(l->empty);
 	free(l->at);
 	*l = (struct fields){ 0 };
 }
@@ -38,15 +42,23 @@ int fields_add(struct fields *l, const char *name, const char *value, struct fau
 				 FIELDS_MAX);
 	if (!ARRAY_MORE(l->at, l->count, l->room))
 		return fault_set(f, FAULT_IO, "out of memory");
-	struct field *at = &l->at[l->count];
-	*at = (struct field){ strdup(name), strdup(value) };
-	if (!at->name || !at->value) {
-		free(at->name);
-		free(at->value);
-		return fault_set(f, FAULT_IO, "out of memory");
-	}
-	l->count++;
+	l->at[l->count++] = (struct field){ strdup(name), strdup(value) };
 	return 0;
+}
+
+int fields_add_text(struct fields *l, const char *name, const char *value, struct fault *f)
+{
+	return fields_add(l, name, value, f) < 0
+		       ? -1
+		       : typed_text_clean(name, l->at[l->count - 1].value, f);
+}
+
+void fields_mark_empty(struct fields *l, const char *name)
+{
+	if (!l->empty)
+		l->empty = calloc(1, sizeof *l->empty);
+	/* A list that is full already marks more fields than any event has. */
+	fields_add(l->empty, name, "", &(struct fault){ 0 });
 }
 
 void fields_drop_at(struct fields *l, unsigned place)
@@ -67,6 +79,8 @@ void fields_drop(struct fields *l, const char *name)
 
 int fields_copy(struct fields *to, const struct fields *from, struct fault *f)
 {
+	for (unsigned i = 0; from->empty && i < from->empty->count; i++)
+		fields_mark_empty(to, from->empty->at[i].name);
 	for (unsigned i = 0; i < from->count; i++) {
 		if (fields_add(to, from->at[i].name, from->at[i].value, f) < 0)
 			return -1;
@@ -86,8 +100,6 @@ int fields_set(struct fields *l, const char *name, const char *value, struct fau
 		if (strcmp(l->at[i].name, name))
 			continue;
 		char *copy = strdup(value);
-		if (!copy)
-			return fault_set(f, FAULT_IO, "out of memory");
 		free(l->at[i].value);
 		l->at[i].value = copy;
 		return 0;
@@ -105,7 +117,8 @@ int fields_add_typed(struct fields *l, const struct kind *k, const char *word, s
 		return fault_set(f, FAULT_USAGE, "unknown field \"%s\": the name is too long",
 				 quote_text(word).text);
 	snprintf(typed, sizeof typed, "%.*s", (int)size, word);
-	return field_typed(k, typed, name, f) < 0 ? -1 : fields_add(l, name, word + size + 1, f);
+	return field_typed(k, typed, name, f) < 0 ? -1
+						  : fields_add_text(l, name, word + size + 1, f);
 }
 
 /* The kind of event that these words say; NULL: none of them does. */
@@ -399,6 +412,8 @@ static int set_all(struct draft *d, const struct fields *l, const struct default
 	const char *technique = NULL;
 	if (is_wipe && find_technique(l, &technique, f) < 0)
 		return -1;
+	if (by->keeps_hidden)
+		draft_keep_hidden(d);
 	if (own)
 		draft_commune(d, by->commune);
 	draft_id(d, by->id);
@@ -462,7 +477,24 @@ static int finish_event(struct buffer *out, size_t start, const struct defaults 
 		pack(e, out);
 	}
 	unpack_free(e);
-	return out->failed ? fault_set(f, FAULT_IO, "out of memory") : 0;
+	return out->failed ? -1 : 0;
+}
+
+/* Names the field that makes an event too long for its buffer, if there is one. */
+static int refuse_size(const struct fields *l, struct fault *f)
+{
+	const struct field *longest = l->at;
+	for (const struct field *one = l->at; one < l->at + l->count; one++) {
+		if (strlen(one->value) > strlen(longest->value))
+			longest = one;
+	}
+	if (strlen(longest->value) <= TEXT_MAX || strchr(longest->value, ','))
+		return fault_set(
+			f, FAULT_INPUT,
+			"the event is too long: an entry of the log holds at most %d bytes",
+			ENTRY_SIZE_MAX);
+	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", longest->name,
+			 quote_text(longest->value).text, text_refusal("value", longest->value));
 }
 
 int fields_event(const struct fields *l, const struct defaults *by, struct buffer *out,
@@ -485,18 +517,18 @@ int fields_event(const struct fields *l, const struct defaults *by, struct buffe
 						 "with trac record and without --lot",
 						 "beneficiary");
 	struct draft *d = draft_create(k);
-	if (!d)
-		return fault_set(f, FAULT_IO, "out of memory");
 	size_t start = out->used;
 	int rc = event_id(l, by, id, f);
 	if (rc == 0)
 		rc = set_all(d, l, by, k->tag == TRAC__EVENT__BODY_DATA_ERASED, f);
 	if (rc == 0) {
 		draft_write(d, out);
-		if (out->failed)
-			rc = fault_set(f, FAULT_IO, "out of memory");
-		else
-			rc = finish_event(out, start, by, f);
+		rc = out->failed ? -1 : finish_event(out, start, by, f);
+	}
+	if (out->failed) {
+		rc = refuse_size(l, f);
+		out->failed = false;
+		out->used = start;
 	}
 	draft_destroy(d);
 	return rc;
@@ -539,7 +571,7 @@ static int add_scalar(struct fields *l, const char *name, const json_t *j, struc
 		return refuse_value(name, j, f);
 	if (strlen(value) != (json_is_string(j) ? json_string_length(j) : strlen(value)))
 		return fault_set(f, FAULT_INPUT, "%1s contains a NUL character", name);
-	return fields_add(l, name, value, f);
+	return fields_add_text(l, name, value, f);
 }
 
 /* The element type of field `name` if it is a list of messages; else NULL. */
@@ -604,7 +636,7 @@ static int add_element(struct fields *l, const char *name, const json_t *object,
 		return fault_set(f, FAULT_INPUT, "the field %1s contains a JSON object with an "
 						 "unknown key", name);
 	if (join(object, type, joined))
-		return fields_add(l, name, joined, f);
+		return fields_add_text(l, name, joined, f);
 	for (unsigned i = 0; i < type->n_fields; i++) {
 		char full[NAME_ROOM];
 		const json_t *j = json_object_get(object, type->fields[i].name);
@@ -656,11 +688,17 @@ int fields_from_json(struct fields *l, const char *text, size_t size, struct fau
 	json_t *j;
 	int rc = 0;
 	json_object_foreach(line, name, j) {
-		if (rc < 0 || json_is_null(j))
-			continue;
-		rc = json_is_object(j) ? add_object(l, name, j, f)
-			: json_is_array(j) ? add_list(l, k, name, j, f)
-			: add_scalar(l, name, j, f);
+		const unsigned count = l->count;
+		if (json_is_object(j))
+			rc = add_object(l, name, j, f);
+		else if (json_is_array(j))
+			rc = add_list(l, k, name, j, f);
+		else if (!json_is_null(j))
+			rc = add_scalar(l, name, j, f);
+		if (rc < 0)
+			break;
+		if (l->count == count)
+			fields_mark_empty(l, name);
 	}
 	json_decref(line);
 	return rc;

@@ -17,11 +17,17 @@
 struct fields {
 	unsigned count, room;
 	struct field { char *name, *value; } *at;   /* owned */
+	/* Owned, or NULL: the fields that the source has a place for, but leaves without a value. */
+	struct fields *empty;
 };
 
 void fields_clear(struct fields *l);   /* a zeroed struct is an empty list */
 int fields_add(struct fields *l, const char *name, const char *value, struct fault *f);
-/* Appends all fields of `from`. */
+/* The same for a value that was typed or pasted: see typed_text_clean(). */
+int fields_add_text(struct fields *l, const char *name, const char *value, struct fault *f);
+/* Adds the name to l->empty. */
+void fields_mark_empty(struct fields *l, const char *name);
+/* Appends all fields of `from`, and copies its marks of empty fields. */
 int fields_copy(struct fields *to, const struct fields *from, struct fault *f);
 /* Removes all fields after the first `count`. */
 void fields_cut(struct fields *l, unsigned count);
@@ -89,6 +95,7 @@ struct defaults {
 	const char *commune;       /* NULL or "": none */
 	int64_t now_ms;            /* time of recording */
 	bool date_needed;          /* refuse an event without date; else its date is now_ms */
+	bool keeps_hidden;         /* See draft_keep_hidden(). */
 	bool needs_details;        /* An event that lacks a detail is refused. */
 	uint8_t id[EVENT_ID_SIZE]; /* id of the event */
 	unsigned given;            /* Given bits (control.proto), set by given_id_resolve() */
@@ -110,9 +117,9 @@ int fields_event(const struct fields *l, const struct defaults *d, struct buffer
 
 /*
  * Adds the fields of one JSON object: a nested object becomes "medium.serial", a
- * list one field per value, a list of objects "function:result". null values are
- * skipped. Refuses duplicate names, numbers with a decimal point (cents are written
- * "12.34") and deeper nesting.
+ * list one field per value, a list of objects "function:result". Texts are cleaned. A field
+ * that is null, [] or {} is only marked as empty. Refuses duplicate names, numbers with a decimal
+ * point (cents are written "12.34") and deeper nesting.
  */
 int fields_from_json(struct fields *l, const char *text, size_t size, struct fault *f);
 

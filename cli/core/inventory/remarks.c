@@ -61,8 +61,7 @@ int remark_check(const char *text, struct fault *f)
 	if (strlen(text) > REMARK_MAX)
 		return fault_set(f, FAULT_INPUT, "a note has at most %d characters: shorten it, or write two",
 				 REMARK_MAX);
-	return text_is_clean(text, strlen(text)) ? 0
-		: fault_set(f, FAULT_INPUT, "a note must be a single line of text");
+	return 0;
 }
 
 /* An erasure overwrites a name with x. The rest of the note shows that a text is its original. */

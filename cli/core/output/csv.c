@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/output/typed_text.h"
 #include "proto/base/bytes.h"
 
 #define UNIT_SEPARATOR 0x1f
@@ -58,10 +59,11 @@ static int end_cell(struct csv *c, unsigned *begin, struct fault *f)
 	char *text = c->text + *begin;
 	if (strlen(text) != c->used - *begin - 1)
 		return csv_refuse(c, f, "the cell contains a NUL character");
-	if (!text_is_clean(text, c->used - *begin - 1))
+	if (typed_text_clean("", text, f) < 0)
 		return csv_refuse(c, f, "the cell is not valid UTF-8, or contains a control "
 					"character");
 	c->cell[c->cells++] = text;
+	c->used = *begin + (unsigned)strlen(text) + 1;
 	*begin = c->used;
 	return 0;
 }
@@ -78,7 +80,7 @@ static int take_quoted(struct csv *c, enum state *state, int got, struct fault *
 	}
 	*state = QUOTED;
 	if (got != '\r')
-		keep(c, got == '\n' || got == '\t' ? ' ' : got);
+		keep(c, got);
 	return 0;
 }
 
@@ -103,7 +105,7 @@ static int take_plain(struct csv *c, enum state *state, int got, struct fault *f
 	if (got == '"')
 		return csv_refuse(c, f, "a cell that contains a quote must be enclosed in quotes");
 	*state = PLAIN;
-	keep(c, got == '\t' ? ' ' : got);      /* copied from another table */
+	keep(c, got);
 	return 0;
 }
 

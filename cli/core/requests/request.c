@@ -356,7 +356,7 @@ int request_edit(struct recording *r, const struct request *known, const struct 
 
 int request_check_text(const char *field, const char *text, struct fault *f)
 {
-	if (strlen(text) <= TEXT_MAX && text_is_clean(text, strlen(text)))
+	if (strlen(text) <= TEXT_MAX)
 		return 0;
 	return fault_set(f, FAULT_INPUT, "%1s: enter one line of text, of at most %d bytes", field,
 			 TEXT_MAX);

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "cli/core/actions/actions.h"
 #include "cli/core/activity/activity.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
@@ -29,7 +30,8 @@ const struct kind *review_kind(const struct waiting_item *item)
 	const char *name = item->line || is_certificate ? "data_erased" : "identified";
 	if (item->row && fields_from_json(&row, item->row, strlen(item->row), &ignored) == 0)
 		name = fields_value(&row, "kind");
-	const struct kind *k = name ? kind_by_name(name) : NULL;
+	const struct action *action;
+	const struct kind *k = name ? statement_find_kind(name, &action, &ignored) : NULL;
 	fields_clear(&row);
 	return k;
 }
@@ -429,6 +431,27 @@ static int record_file(struct acceptance *a, struct fault *f)
 	return rc;
 }
 
+static int send_of_action(void *acceptance, const struct fields *event,
+			  const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	uint8_t own[EVENT_ID_SIZE];
+	memcpy(own, id, sizeof own);
+	return accept_send(acceptance, event, own, f);
+}
+
+/* A row may have the word of an action in place of a kind. That word implies no success here,
+ * because the stored row lacks the cells that were empty or not read. */
+static int send_row(struct acceptance *a, struct fields *l, uint8_t id[EVENT_ID_SIZE],
+		    struct fault *f)
+{
+	const struct action_sink sink = { &a->i->batch, send_of_action, a, true };
+	const char *word = fields_value(l, "kind");
+	if (!word || kind_by_name(word))
+		return accept_send(a, l, id, f);
+	fields_mark_empty(l, "result");
+	return action_record_fields(l, id, &sink, f);
+}
+
 /* Records the row of a list as it was read, with what is said of it. */
 static int record_row(struct acceptance *a, struct fault *f)
 {
@@ -445,10 +468,14 @@ static int record_row(struct acceptance *a, struct fault *f)
 	}
 	if (rc == 0)
 		rc = add_unsaid(&l, &from, &a->said, f) < 0 || fields_join(&l, &a->said, f) < 0
-			|| made_id_add_fields(a->i->batch.id_name, &l, &made, f) < 0
-			|| given_id_resolve(&a->i->batch, &l, &(struct defaults){ 0 }, f) < 0
-			|| made_id_ask(&a->i->batch.client, &made, id, f) < 0
-			|| accept_send(a, &l, id, f) < 0 ? -1 : 0;
+				     || made_id_add_fields(a->i->batch.id_name, &l, &made, f) < 0
+				     || given_id_resolve(&a->i->batch, &l, &(struct defaults){ 0 },
+							 f)
+						< 0
+				     || made_id_ask(&a->i->batch.client, &made, id, f) < 0
+				     || send_row(a, &l, id, f) < 0
+			     ? -1
+			     : 0;
 	fields_clear(&from);
 	fields_clear(&l);
 	return rc;

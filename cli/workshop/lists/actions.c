@@ -3,7 +3,9 @@
 
 #include "cli/core/actions/actions.h"
 #include "cli/core/output/clock.h"
+#include "cli/workshop/files/cell.h"
 #include "cli/workshop/lists/internal.h"
+#include "proto/base/shell.h"
 
 /* --- the columns --- */
 
@@ -59,6 +61,17 @@ int actions_find_columns(struct list *l, struct fault *f)
 
 /* --- the rows --- */
 
+void actions_mark_result(const struct list *l, struct fields *row)
+{
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		if (strcmp(c->is.field, "result") != 0 && !statement_is_result(c->title))
+			continue;
+		if (!c->passed || strcmp(cell_result(list_text(l, i)), "success") != 0)
+			fields_mark_empty(row, "result");
+	}
+}
+
 /* The word of an action implies its success, unless an ignored cell contradicts it. */
 static int check_ignored_cells(const struct list *l, const struct fields *row, struct fault *f)
 {
@@ -70,6 +83,30 @@ static int check_ignored_cells(const struct list *l, const struct fields *row, s
 					 quote_text(l->column[i].title).text);
 	}
 	return 0;
+}
+
+/* Version 1.5.0 recorded a row with an empty result as a success. */
+static int refuse_recorded(const struct batch *b, const struct fields *row,
+			   const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	const char *device = fields_device(row) ? fields_device(row)
+						: fields_value(row, STATED_DEVICE);
+	char reference[REFERENCE_MAX];
+	struct view v = { 0 };
+	const struct life_line *line = NULL;
+	if (device && known_look(&b->client, device, &v, &(struct fault){ 0 }) == 0)
+		line = known_event(&v.lives, id);
+	if (line && line_stands(line))
+		fault_set(
+			f, FAULT_INPUT,
+			"%1s is empty, but an earlier import recorded this row as a success. If that "
+			"is true, dismiss the row. Otherwise run: %s",
+			"result",
+			shell_command("trac undo %s",
+				      bundle_reference(view_entry(&v, line), reference))
+				.text);
+	view_clear(&v);
+	return -1;
 }
 
 struct row {
@@ -110,5 +147,9 @@ int actions_add_row(struct list_plan *plan, const struct fields *fields, const s
 	if (check_ignored_cells(&plan->list, fields, f) < 0
 	    || made_id_ask(&plan->batch->client, made, row.defaults.id, f) < 0)
 		return -1;
-	return action_record_fields(fields, row.defaults.id, &sink, f);
+	if (action_record_fields(fields, row.defaults.id, &sink, f) == 0)
+		return 0;
+	return fault_is(f, statement_empty_result)
+		       ? refuse_recorded(plan->batch, fields, row.defaults.id, f)
+		       : -1;
 }

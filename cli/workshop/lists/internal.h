@@ -389,6 +389,9 @@ int preview_open_questions(struct list_plan *plan, struct fault *f);
 
 /* Reads a column "action" as the kind, and the columns of the fields that only actions have. */
 int actions_find_columns(struct list *l, struct fault *f);
+/* Marks that the list has a column for the result, so that an action implies none. A column that is
+ * not read counts too, unless it reports a success in this row. */
+void actions_mark_result(const struct list *l, struct fields *row);
 /* Records a row as trac record would, or only validates it in a dry run. This needs tracd. */
 int actions_add_row(struct list_plan *plan, const struct fields *fields, const struct defaults *d,
 		    const struct made_id *made, struct fault *f);

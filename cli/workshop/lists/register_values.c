@@ -20,8 +20,11 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/report.h"
 #include "cli/workshop/lists/register.h"
+#include "proto/base/character.h"
 #include "proto/redaction/name.h"
 
+/* safe() does not shorten a text of this size. */
+#define SHOWN_KEY_SIZE 200
 #define KEY_SIZE_MAX (FIELD_NAME_SIZE + NAME_FOLDED_SIZE)
 /* The most questions about the values of one field. Further open ones follow after the answers. */
 #define VALUES_SHOWN_MAX 50
@@ -191,6 +194,22 @@ static const char *make_key(const char *field, const char *cell, char key[KEY_SI
 	return key;
 }
 
+/* Writes the key of a question. A terminal shows it unchanged, so that it can be copied to a map. */
+static const char *make_shown_key(const char *field, const char *cell, char key[SHOWN_KEY_SIZE])
+{
+	size_t used = (size_t)snprintf(key, SHOWN_KEY_SIZE, "%s:", field);
+	for (unsigned size; *cell; cell += size) {
+		if (character_is_hidden(character_at(cell, &size)))
+			continue;
+		if (used + size >= SHOWN_KEY_SIZE)
+			break;
+		memcpy(key + used, cell, size);
+		used += size;
+	}
+	key[used] = '\0';
+	return key;
+}
+
 static const struct subject *subject_of(const json_t *entry)
 {
 	return &subjects[number_in(entry, "subject")];
@@ -226,14 +245,17 @@ const char *register_meaning(const struct register_import *r, const char *field,
 
 static const char *find_mapped(const struct register_import *r, const char *field, const char *cell)
 {
-	char wanted[KEY_SIZE_MAX], key[KEY_SIZE_MAX];
+	char wanted[KEY_SIZE_MAX], shown[KEY_SIZE_MAX], key[KEY_SIZE_MAX];
 	const struct fields *values = &r->plan->map.values;
 	const size_t size = strlen(field);
 	make_key(field, cell, wanted);
+	make_key(field, make_shown_key(field, cell, key) + size + 1, shown);
 	for (unsigned k = values->count; k-- > 0;) {
 		const char *name = values->at[k].name;
-		if (!strncmp(name, wanted, size + 1)
-		    && !strcmp(make_key(field, name + size + 1, key), wanted))
+		if (strncmp(name, wanted, size + 1) != 0)
+			continue;
+		make_key(field, name + size + 1, key);
+		if (!strcmp(key, wanted) || !strcmp(key, shown))
 			return values->at[k].value;
 	}
 	return NULL;
@@ -760,7 +782,7 @@ static void ask_number(struct register_import *r, const json_t *entry)
 	if (!*cell || !strcmp(word, "individual") || *donor_read_number(cell, number)
 	    || find_known(&subjects[DONOR], cell))
 		return;
-	snprintf(key, sizeof key, "siret:%s", cell);
+	make_shown_key("siret", cell, key);
 	snprintf(ask, sizeof ask, "%s (%s)", _("SIRET of the donor"), quote_text(cell).text);
 	question_add(
 		r->plan,
@@ -783,7 +805,7 @@ static void ask_value(struct register_import *r, const json_t *entry)
 		    r->plan, "status",
 		    N_("This column may state what became of the devices. What does it contain?")))
 		return;
-	snprintf(key, sizeof key, "%s:%s", s->field, cell);
+	make_shown_key(s->field, cell, key);
 	snprintf(subject, sizeof subject, "%s%s%s", lists_label(s->field, french), _(": "),
 		 cell_label(s, cell));
 	snprintf(ask, sizeof ask, "%s %s",
@@ -795,8 +817,8 @@ static void ask_value(struct register_import *r, const json_t *entry)
 		fault_set(
 			question_refusal(r->plan), FAULT_INPUT,
 			"the list has unknown values or donors (%zu). Import it in a terminal, or "
-			"answer in a file for --map, with lines such as %s:%.60s=%s",
-			json_array_size(r->questions), s->field, cell, _("ANSWER"));
+			"answer in a file for --map, with lines such as %s=%s",
+			json_array_size(r->questions), key, _("ANSWER"));
 	if (!*text_in(entry, "listed_type"))
 		question_add(
 			r->plan,

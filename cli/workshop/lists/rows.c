@@ -174,6 +174,7 @@ static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 		if (batch_send(b, f) < 0)
 			return -1;
 		waiting = 0;
+		actions_mark_result(&i->list, l);
 		rc = actions_add_row(i, l, &d, &id, &why);
 	}
 	if (rc == 0) {

@@ -23,7 +23,7 @@ assert_json "[.requests[] | [.request, .offer, .days]] == [[\"$urgent\", \"5CG10
 request_is alpha "roux lea" '.public == "not_known" and .urgent'
 refused 65 "type of device" trac alpha requests add person=X
 refused 65 "no field" trac alpha requests add device_type=laptop phone=0102030405
-refused 65 "one line" trac alpha requests add device_type=laptop $'person=A\nB'
+refused 65 "person contains" trac alpha requests add device_type=laptop $'person=A\eB'
 
 say "a reservation binds its device, until it is cancelled or the device goes elsewhere"
 trac alpha record -q reserved serial=5CG1000AAA "need=$new"
