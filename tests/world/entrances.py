@@ -12,6 +12,7 @@ import subprocess
 import termios
 import urllib.parse
 from html.parser import HTMLParser
+from pathlib import Path
 
 from driver import TIMEOUT_S, Workshop, kill_group
 from parity_story import now_text
@@ -63,9 +64,15 @@ class Entrance:
         self.process = None
 
     def start(self):
-        self.trac('init', 'authority', '--network', 'world.example', '--name', 'shop',
-                  '--commune', '31555')
+        """The folder may already have a home, and USB drives with the logs of its network."""
+        drives = sorted(Path(self.shop.work).glob('drive?'))
+        if not drives:
+            self.trac('init', 'authority', '--network', 'world.example', '--name', 'shop',
+                      '--commune', '31555')
         self.shop.start_tracd()
+        for drive in drives:
+            self.trac('sync', str(drive), '--yes')
+        assert not drives or self.trac('status')['members_size']
         while not self.trac('status')['members_size']:
             assert self.shop.tracd.poll() is None
 
@@ -217,10 +224,15 @@ class Import(Program):
 class Scan(Entrance):
     """trac scan at a terminal. It cannot express a retry."""
 
+    def connect(self):
+        """Returns our end of the dialogue, and that of trac."""
+        outer, inner = pty.openpty()
+        termios.tcsetwinsize(inner, (50, 200))
+        return outer, inner
+
     def start(self):
         super().start()
-        self.terminal, inner = pty.openpty()
-        termios.tcsetwinsize(inner, (50, 200))
+        self.terminal, inner = self.connect()
         self.process = self.shop.spawn(self.shop.argv('scan'), stdin=inner, stdout=inner,
                                        stderr=inner)
         os.close(inner)
@@ -285,6 +297,10 @@ class ActionForm(HTMLParser):
         a = dict(attrs)
         if tag == 'form':
             self.is_inside = 'act' in a.get('class', '').split()
+        if tag == 'select':
+            self.select = a.get('name')
+        if tag == 'option' and self.is_inside and 'selected' in a:
+            self.fields[self.select] = [a.get('value', '')]
         if tag != 'input' or not self.is_inside or 'name' not in a:
             return
         if a['name'] == 'a.confirmed':
