@@ -1,4 +1,7 @@
 /* trac record: records one event from the command line, or one per line from a stream. */
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -210,6 +213,28 @@ static int record_line(struct command *r, const char *text, size_t size, unsigne
 	return rc;
 }
 
+static volatile sig_atomic_t interruption; /* the number of the signal, or 0 */
+
+/* Replacing the input also ends a read that is about to begin. */
+static void end_input(int number)
+{
+	const int saved = errno;
+	interruption = number;
+	dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
+	errno = saved;
+}
+
+/* The first such signal ends the stream after the current line. A second one ends the process. */
+static void catch_signal(int number)
+{
+	struct sigaction action;
+	if (sigaction(number, NULL, &action) < 0 || action.sa_handler == SIG_IGN)
+		return;
+	action = (struct sigaction){ .sa_handler = end_input,
+				     .sa_flags = SA_RESTART | (int)SA_RESETHAND };
+	sigaction(number, &action, NULL);
+}
+
 /* Records a stream. A batch is sent before the next read would block, so that a program that
  * waits for the reply to each event gets it at once. */
 static int record_stream(struct command *r, int fd, struct fault *f)
@@ -218,6 +243,8 @@ static int record_stream(struct command *r, int fd, struct fault *f)
 	char *text;
 	size_t size;
 	int rc = lines_open(&l, fd, f);
+	catch_signal(SIGINT);
+	catch_signal(SIGTERM);
 	while (rc == 0) {
 		if (lines_would_wait(&l)) {
 			if (batch_send(&r->recording.batch, f) < 0) {
@@ -227,7 +254,11 @@ static int record_stream(struct command *r, int fd, struct fault *f)
 			fflush(r->c->out);
 		}
 		int got = lines_next(&l, &text, &size, f);
-		r->line = l.number + (got < 0);
+		r->line = l.number + (got <= 0);
+		if (interruption) { /* This line may be incomplete. */
+			r->line = r->line > r->from ? r->line : r->from;
+			got = fault_set(f, FAULT_REFUSED, "the command was interrupted");
+		}
 		if (got <= 0) {
 			rc = got;
 			break;
@@ -439,6 +470,10 @@ static int run(struct context *c, const struct arguments *given_arguments, struc
 		recording_close(&r->recording);
 	}
 	free(r);
+	if (interruption) { /* The caller must see the status of the signal. */
+		fflush(NULL);
+		raise(interruption);
+	}
 	return rc;
 }
 
