@@ -47,9 +47,16 @@ static int save_numbered(const char *home, const struct donor *before, const str
 	memcpy(former.name, before->name, sizeof former.name);
 	known = *before;
 	known.type = after->type;
-	if (donor_save(home, &known, true, f) < 0 || donor_save(home, &former, true, f) < 0)
-		return -1;
-	return donor_save(home, after, true, f);
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0) {
+		const bool is_saved = donor_save(home, &known, true, f) == 0
+				      && donor_save(home, &former, true, f) == 0
+				      && donor_save(home, after, true, f) == 0;
+		rc = private_end(db, is_saved ? 0 : -1, f);
+	}
+	private_close(db);
+	return rc;
 }
 
 /* The former name is kept only if events have it as a text, as those of an imported list may. */
@@ -182,6 +189,18 @@ int correction_edit_donor(const struct correction_request *q, struct donor *afte
 
 /* --- two spellings of one donor --- */
 
+/* Returns true if the entry with that code has a name of its own, and leads to the other one. */
+static bool is_merged(const char *home, const char *code, const struct donor *own, const char *name)
+{
+	const struct people_row *entry = NULL;
+	struct people book;
+	people_open(&book, home);
+	const bool is_own_name = people_get(&book, name, &entry, &(struct fault){ 0 }) > 0
+				 && !strcmp(entry->code, code);
+	people_close(&book);
+	return !is_own_name && (entry || *own->number) && donor_matches(home, own, name);
+}
+
 int correction_can_merge_donor(const struct correction_request *q, const char *name,
 			       struct fault *f)
 {
@@ -192,6 +211,9 @@ int correction_can_merge_donor(const struct correction_request *q, const char *n
 		return -1;
 	if (donor_find(q->by.home, name, &other, f) < 0)
 		return f->code == FAULT_USAGE ? 0 : -1;
+	/* A command whose end was not seen may be repeated. */
+	if (people_code_size(q->target) && is_merged(q->by.home, q->target, &own, name))
+		return 1;
 	/* Two numbers are two donors, and a donor with a number finds its other names itself. */
 	if (*own.number || *other.number)
 		return !*own.number;
@@ -240,18 +262,24 @@ int correction_merge_donor(const struct correction_request *q, const char *name,
 	const char *home = q->by.home;
 	struct donations gifts = { 0 }, others = { 0 };
 	struct donor own, other;
-	if (donor_find(home, q->target, &own, f) < 0 || donor_find(home, name, &other, f) < 0
-	    || check_name_count(home, &own, &other, f) < 0)
+	if (donor_find(home, q->target, &own, f) < 0 || donor_find(home, name, &other, f) < 0)
 		return -1;
-	int rc = donations_ask(&gifts, home, &own, 0, f);
+	if (people_code_size(q->target) && is_merged(home, q->target, &own, name))
+		return 0;
+	int rc = check_name_count(home, &own, &other, f);
+	if (rc == 0)
+		rc = donations_ask(&gifts, home, &own, 0, f);
 	if (rc == 0)
 		rc = donations_ask(&others, home, &other, 0, f);
+	/* The names are merged last, because only they tell which events are left to correct. */
+	struct donor retyped = own;
+	retyped.type = others.donor.type;
+	if (rc == 0 && gifts.count && retyped.type)
+		rc = retype(q, &gifts, &retyped, f);
 	other.type = others.donor.type ? others.donor.type : gifts.donor.type;
 	if (rc == 0)
 		rc = *other.number ? save_numbered(home, &own, &other, f)
 				   : merge_entries(home, own.name, name, f);
-	if (rc == 0 && gifts.count && gifts.donor.type != other.type)
-		rc = retype(q, &gifts, &other, f);
 	donations_clear(&gifts);
 	donations_clear(&others);
 	return rc;
