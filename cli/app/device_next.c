@@ -199,9 +199,9 @@ void device_write_next(struct visit *v, const struct device_page *p)
 							: "",
 		 *visit_arg(v, "new") ? "new=1&amp;" : "");
 	html(v, "<section class=\"card next\">\n<header><h2>%s</h2></header>\n",
-	     next_title(p, action_get(offer->id)));
+	     count ? next_title(p, action_get(offer->id)) : _("No next step"));
 	const bool is_again = write_again(v, p->act);
-	const bool records = is_again || write_one_press(v, p, offer);
+	const bool records = is_again || (count && write_one_press(v, p, offer));
 	if (!records)
 		html(v, "<div class=\"actions\">\n");
 	for (unsigned i = 0; i < count; i++) {

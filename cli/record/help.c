@@ -16,6 +16,7 @@ static const char usual_case[] = N_(
 	"  trac record refurbished 5CD1234XYZ\n"
 	"  trac record given       5CD1234XYZ public=low_income      # or: lent\n"
 	"  trac record sold        5CD1234XYZ price=80               # or: market_sale\n"
+	"  trac record returned    5CD1234XYZ reason=loan_ended      # or: after_sales\n"
 	"  trac record sent        5CD1234XYZ to=WORKSHOP\n"
 	"  trac record recycled    5CD1234XYZ\n\n"
 	"A wipe or a repair succeeded, unless you write failed after the device. \"sold\"\n"

@@ -38,6 +38,14 @@ static bool can_come_back(const struct form_known *k)
 	return k->status.state == STATE_DISTRIBUTED || k->status.state == STATE_LOST;
 }
 
+/* Returns true if this workshop had the device last, and no donor has announced it since. */
+static bool has_left_here(const struct form *s)
+{
+	return state_has_left(s->known.status.state)
+	       && !strcmp(s->known.place.last_holder, s->member)
+	       && s->known.place.last_tag != TRAC__EVENT__BODY_DONATION_ANNOUNCED;
+}
+
 static bool is_refused_but_kept(const struct form *s)
 {
 	return s->known.status.state == STATE_REFUSED && !strcmp(s->known.status.holder, s->member);
@@ -120,6 +128,11 @@ static struct offers find_offers(const struct form *s)
 					    : OFFERS(ACTION_REFUSED, ACTION_RECYCLED);
 	if (k->status.state == STATE_LOST)
 		return OFFERS(ACTION_RETURNED);
+	/* The reason of a return decides whether the device is a new donation. */
+	if (has_left_here(s))
+		return can_come_back(k) ? OFFERS(ACTION_RETURNED) : (struct offers){ 0 };
+	if (k->status.state == STATE_WEEE || k->status.state == STATE_DISMANTLED)
+		return (struct offers){ 0 };
 	if (state_has_left(k->status.state))
 		return can_come_back(k) ? OFFERS(ACTION_RETURNED, ACTION_RECEIVED)
 					: OFFERS(ACTION_RECEIVED);
@@ -203,6 +216,8 @@ static bool is_offered(const struct form *s, const struct action *k)
 		return is_expected(known);
 	if (k->id == ACTION_UNLOCKED)
 		return known->status.locks;
+	if (k->id == ACTION_RECEIVED && has_left_here(s) && can_come_back(known))
+		return false;
 	if (k->id == ACTION_DISK_CHANGED && (known->is_phone || !known->storage.inside))
 		return false;
 	if (!is_possible_where_it_is(s, k) || (k->id == ACTION_RESET && !known->is_phone))
