@@ -136,6 +136,8 @@ static int check_operands(const struct context *c, const struct verb *v, const s
 {
 	if (a->count < v->least)
 		return refuse_few(c, v, a->count, f);
+	if (v->most == 0 && a->count)
+		return verb_refuse_argument(v, a->operand[0], f);
 	if (v->most != OPERANDS_ANY && a->count > v->most)
 		return fault_set(f, FAULT_USAGE, "too many arguments, starting at \"%s\". Put "
 						 "quotes around a value that contains spaces, or "
@@ -170,11 +172,6 @@ static int execute(struct context *c, const struct verb *v, const struct argumen
 		return -1;
 	client_await_derived(v->serves ? CLIENT_DERIVE_SERVING_MS : CLIENT_DERIVE_COMMAND_MS,
 			     !v->serves && !c->quiet && !c->json);
-	char commune[COMMUNE_SIZE + 1];
-	home_commune(c->home, commune);
-	clock_set_commune(commune);
-	if (given(a, "detail"))
-		zone_select(commune);
 	/* A script then finds what it has just recorded signed, if tracd can sign it. */
 	if (!v->serves && !v->records)
 		client_commit_journal(c->home, &(struct fault){ 0 });
@@ -204,12 +201,17 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 		v = other;
 	else if (arguments_read(c, v, argc, argv, &a, &help, f) < 0)
 		return -1;
+	char commune[COMMUNE_SIZE + 1];
+	home_commune(c->home, commune);
+	clock_set_commune(commune);
 	if (grammar_apply(c, v, &a, &redirect, f) < 0)
 		return -1;
 	if (v->prefers_all && v->prefers_all(&a) && become_all(c, whole, f) < 0)
 		return -1;
 	if (help)
 		return print_help(c, v, a.count ? a.operand[0] : NULL, f);
+	if (given(&a, "detail"))
+		zone_select(commune);
 	return check_operands(c, v, &a, f) < 0 ? -1 : execute(c, v, &a, redirect, f);
 }
 
@@ -238,7 +240,7 @@ int trac_run(struct context *c, int argc, char **argv, struct fault *f)
 	if (help)
 		return print_help(c, NULL, NULL, f);
 	if (argc > 0)
-		return verb_refuse(c, argv[0], f);
+		return verb_refuse(c, argc, argv, f);
 	if (!c->json)
 		help_first(c);
 	/* At a terminal, the page itself is the explanation. */

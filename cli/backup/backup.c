@@ -24,6 +24,8 @@
 #include "cli/core/output/progress.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/verb.h"
+#include "proto/base/shell.h"
+#include "proto/ident/fold.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 #include "store/home/clock_history.h"
@@ -543,8 +545,30 @@ static int make_copy(struct context *c, const struct arguments *a, struct fault 
 	return 0;
 }
 
+/* Returns true for a word that reads like a question about backups, and not like a directory. */
+static bool is_question(const char *word)
+{
+	static const char *const words[] = {
+		"check",   "help",   "history",   "info",     "list", "ls",
+		"restore", "show",   "status",    "verify",   "aide", "état",
+		"liste",   "lister", "restaurer", "vérifier", "voir",
+	};
+	for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+		if (fold_is_same(word, words[i]))
+			return true;
+	}
+	return false;
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
+	if (a->count && is_question(a->operand[0]))
+		return fault_set(
+			f, FAULT_USAGE,
+			"no backup was written, because \"%s\" is probably not a directory. "
+			"trac status shows the last backup, and trac restore --check DIR verifies one. "
+			"To back up to a directory of this name, run: %s",
+			a->operand[0], shell_command("trac backup ./%s", a->operand[0]).text);
 	if (given(a, "copied") && !given(a, "copy") && !a->count)
 		return note_copied(c->home, given(a, "copied"), f);
 	if ((given(a, "copy") != NULL) == (a->count > 0))

@@ -7,7 +7,6 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
-#include "cli/core/output/typed_text.h"
 #include "cli/core/wording/device_type.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/files/map.h"
@@ -184,15 +183,15 @@ static int read_words(char *const *word, int count, struct fields *out, struct f
 {
 	char name[FIELD_NAME_SIZE];
 	for (int i = 0; i < count; i++) {
-		char *equals = strchr(word[i], '=');
+		const char *equals = strchr(word[i], '=');
 		if (!equals)
 			return fault_set(f, FAULT_USAGE, "\"%s\" is not of the form FIELD=VALUE",
 					 quote_text(word[i]).text);
 		/* Elsewhere "note" is the French name of another field. */
 		if (!strncmp(word[i], "note=", strlen("note=")) || !fields_read_name(word[i], name))
 			snprintf(name, sizeof name, "%.*s", (int)(equals - word[i]), word[i]);
-		if (typed_text_clean(name, equals + 1, f) < 0
-		    || fields_set(out, name, equals + 1, f) < 0)
+		fields_drop(out, name);
+		if (fields_add_argument(out, name, equals + 1, f) < 0)
 			return -1;
 	}
 	return 0;

@@ -1,6 +1,7 @@
 /* trac stock: lists the devices that are here, lent or gone. */
 #include "cli/render/stock_rows.h"
 
+#include <string.h>
 #include <strings.h>
 
 #include "cli/core/home/home.h"
@@ -15,6 +16,7 @@
 #include "cli/terminal/wrap.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/kind.h"
+#include "proto/event/reflect.h"
 #include "proto/wire/control.pb-c.h"
 
 /* Devices that are listed unless more are asked for. */
@@ -202,6 +204,35 @@ static void complete(const struct completion *request)
 	}
 }
 
+static const char *find_listed(const struct stock_filter *filter, const char *word)
+{
+	if (filter->words)
+		return word_of(filter->words, word_value(filter->words, word), false);
+	for (const struct stock_choice *c = filter->choice; c && c->word; c++) {
+		if (*word && word_is(word, c->word))
+			return c->word;
+	}
+	return NULL;
+}
+
+/* The first filter that lists the word has it. A type of device may be in the plural. */
+static const char *find_option(const char *word, const char **value)
+{
+	char singular[FIELD_NAME_SIZE];
+	const size_t size = strlen(word);
+	snprintf(singular, sizeof singular, "%.*s", (int)size - (size && word[size - 1] == 's'),
+		 word);
+	for (const struct stock_filter *filter = stock_filter_table; filter->name; filter++) {
+		*value = filter->choice == stock_orders ? NULL : find_listed(filter, word);
+		if (!*value && filter->words)
+			*value = find_listed(filter, singular);
+		if (*value)
+			return filter->option;
+	}
+	*value = word;
+	return stock_stage(word, &(struct fault){ 0 }) < 0 ? NULL : "stage";
+}
+
 static const struct option_row option[] = {
 	STOCK_FILTERS(OPTION)
 	{ "limit", 'n', "N", false, N_("list at most N devices (default: 50, or 100000 with --json "
@@ -211,7 +242,8 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_stock = {
-	.name = "stock", .operands = "",
+	.name = "stock",
+	.operands = "",
 	.summary = N_("list the devices in this workshop, its loans and its departures"),
 	.manual = N_(
 		"Prints the number of devices at each stage, then the devices, longest "
@@ -223,7 +255,9 @@ const struct verb verb_stock = {
 		"With --step incomplete, prints the hand-overs that lack a detail for the FNE indicator.\n"
 		"The types are desktop, laptop, tablet, smartphone, screen, printer, server,\n"
 		"network_device, console and other.\n\n"
+		"A step, a type or a stage may be given without its option.\n\n"
 		"Examples:\n"
+		"  trac stock ready laptops\n"
 		"  trac stock --stage received --older 30\n"
 		"  trac stock --way sold --from 2026-03-01 --to 2026-03-31 --csv"),
 	.json = "{\"held\": N, \"with_data\": N, \"doubtful\": N, \"in_repair\": N,\n"
@@ -237,5 +271,9 @@ const struct verb verb_stock = {
 		"   \"sale\", \"replacement\": bool; for loans also \"due\";\n"
 		"   with --step incomplete also \"not_stated\", \"declared\": bool}],\n"
 		" \"disks\": [{\"disk\", \"data\", \"since\": time, \"reference\"}]}",
-	.option = option, .paged = true, .run = run, .complete = complete,
+	.option = option,
+	.paged = true,
+	.run = run,
+	.complete = complete,
+	.find_option = find_option,
 };

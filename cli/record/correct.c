@@ -213,11 +213,17 @@ static int read_changes(struct command *k, char *const *word, int count, struct 
 	char name[FIELD_NAME_SIZE];
 	for (int i = 0; i < count; i++) {
 		const size_t size = strcspn(word[i], "=");
+		const char *field = word[i][size] ? NULL : statement_find_device_field(word[i]);
+		if (field)
+			return fault_set(f, FAULT_USAGE,
+					 "\"%s\" is not FIELD=VALUE. Did you mean %s?",
+					 quote_text(word[i]).text,
+					 shell_command("%s=%s", field, word[i]).text);
 		if (!size || !word[i][size] || size >= sizeof name)
 			return fault_set(f, FAULT_USAGE, "\"%s\" is not FIELD=VALUE",
 					 quote_text(word[i]).text);
 		snprintf(name, sizeof name, "%.*s", (int)size, word[i]);
-		if (fields_add(&k->changes, name, word[i] + size + 1, f) < 0)
+		if (fields_add_argument(&k->changes, name, word[i] + size + 1, f) < 0)
 			return -1;
 	}
 	return 0;

@@ -151,6 +151,40 @@ bool field_accepted(const struct kind *k, const char *name, bool french, char ou
 	return false;
 }
 
+/* Returns the name by which users give a field of an event, or NULL if only programs give it. */
+static const char *find_typed_name(const struct kind *k, const char *field, bool french,
+				   char room[FIELD_NAME_SIZE])
+{
+	const char *accepted, *own = value_own_name(field, false, &accepted);
+	if (!strcmp(field, "results"))
+		return french ? "en_panne" : STATED_FAILED;
+	if (k->tag == TRAC__EVENT__BODY_TESTED || !strcmp(field, "commitment"))
+		return NULL;
+	if (!strcmp(field, "medium"))
+		return french ? "disque, disque.type" : "disk, medium.type";
+	if (!strcmp(field, "device_type"))
+		return "type";
+	if (french)
+		return field_name_french(field, room);
+	return own ? own : field;
+}
+
+void explain_list_fields(const struct kind *k, const struct action *action, bool french,
+			 struct buffer *out)
+{
+	char room[FIELD_NAME_SIZE];
+	if (action && action->takes_due)
+		write_format(out, "%s, ", french ? "échéance" : ANSWER_DUE);
+	if (action && action->takes_shelf)
+		write_format(out, "%s, ", french ? "étagère" : ANSWER_SHELF);
+	for (const struct field_rule *r = k->field; r->name; r++) {
+		const char *name = find_typed_name(k, r->name, french, room);
+		if (name && !(action && action->field && !strcmp(r->name, action->field)))
+			write_format(out, "%s, ", name);
+	}
+	write_format(out, "date, note, lot, %s", french ? "marque" : "maker");
+}
+
 static json_t *field_json(const ProtobufCFieldDescriptor *d, const struct field_rule *r)
 {
 	char accepted[WORDS_ROOM], french[FIELD_NAME_SIZE];
@@ -239,6 +273,12 @@ static int print_kind(struct context *c, const struct kind *k, const struct acti
 		fprintf(c->out, "\n%s\n",
 			_("Instead of these fields, write passed, or the functions "
 			  "that do not work: failed=keyboard,battery"));
+	if (action && action->takes_due)
+		fprintf(c->out, "\n%s\n",
+			_("To state when the device is to come back, write due=DATE."));
+	if (action && action->takes_shelf)
+		fprintf(c->out, "\n%s\n",
+			_("To state where the device is kept, write shelf=NAME."));
 	fprintf(c->out, "\n%s\n",
 		_("Every action also accepts date, note, commune, lot, operator, "
 		  "agreement and id, and these\nfields of the device: type, "

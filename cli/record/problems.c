@@ -3,8 +3,11 @@
 
 #include <string.h>
 
+#include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "cli/core/wording/example.h"
+#include "cli/record/explain.h"
 #include "proto/base/near.h"
 #include "proto/event/check.h"
 #include "proto/input/input.h"
@@ -73,10 +76,14 @@ static int check_alone(const struct kind *k, const char *name, const char *value
 static void repair(const struct form *form, struct problem *p, const char *value)
 {
 	char field[FIELD_NAME_SIZE], meant[FIELD_NAME_SIZE], room[EXAMPLE_ROOM];
+	const char *listing[2];
 	struct fault why;
 	snprintf(field, sizeof field, "%s", p->field);
 	if (fault_is(&p->why, draft_mistyped_field) && field_near(form->kind, p->field, meant))
 		field_typed(form->kind, meant, field, &why);
+	else if (fault_is(&p->why, draft_unknown_field)
+		 && statement_find_listing(form->kind, value, listing) == 1)
+		snprintf(field, sizeof field, "%s", *listing);
 	if (check_alone(form->kind, field, value, &why) == 0) {
 		set_example(p, field, value);
 		p->has_typed_value = true;
@@ -191,6 +198,16 @@ static void find_missing(const struct form *form, const struct batch *b, struct 
 	}
 }
 
+/* The refusal of an event lists the fields of the log, which are not those that users type. */
+static void list_typed_fields(const struct statement *s, struct problem *p)
+{
+	struct buffer list = { .max = FAULT_TEXT_MAX };
+	explain_list_fields(s->kind, s->action, lang_is_french(), &list);
+	fault_set(&p->why, FAULT_INPUT, "\"%s\" has no field \"%s\". Its fields are %s", s->word,
+		  quote_text(p->field).text, text_end(&list));
+	buffer_clear(&list);
+}
+
 void problems_find(const struct action_plan *plan, unsigned device, const struct batch *b,
 		   struct problems *out)
 {
@@ -214,6 +231,10 @@ void problems_find(const struct action_plan *plan, unsigned device, const struct
 			find_invalid(form, &event, out);
 			find_missing(form, b, &event, out);
 		}
+	}
+	for (struct problem *p = out->at; p < out->at + out->count; p++) {
+		if (fault_is(&p->why, draft_unknown_field))
+			list_typed_fields(plan->statement, p);
 	}
 	fields_clear(&event);
 }

@@ -1,11 +1,11 @@
 /* Converts the options that all questions share to the options of one command. */
 #include "cli/terminal/grammar.h"
 
-#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
 #include "cli/core/fields/period.h"
+#include "cli/core/output/day.h"
 #include "cli/core/output/lang.h"
 #include "cli/terminal/wrap.h"
 #include "proto/event/check.h"
@@ -154,29 +154,31 @@ static const char *find_named_option(const struct option_row *row, const char *o
 	return NULL;
 }
 
-static int refuse_name(const struct verb *v, const char *operand, struct fault *f)
+bool grammar_is_value(const struct verb *v, const char *word)
 {
-	char help[USAGE_ROOM];
-	snprintf(help, sizeof help, "trac help %s", v->name);
-	return fault_set(f, FAULT_USAGE, "unknown option \"%s\". Run %s for the list of options",
-			 operand, help);
+	const char *value;
+	struct period p;
+	return (has_period(v) && period_parse(word, &p))
+	       || (v->find_option && v->find_option(word, &value));
 }
 
-/* Returns 1 if the operand is NAME=VALUE or a period, and was added as options. */
+/* Returns 1 if the operand is NAME=VALUE, a listed value or a period, and was added as options. */
 static int convert_operand(const struct verb *v, struct arguments *a, const char *operand,
 			   struct fault *f)
 {
 	struct option_row shared[GRAMMAR_OPTIONS_MAX + 1];
 	struct period p;
+	const char *value;
 	grammar_list_options(v, shared);
 	const char *name = find_named_option(v->option, operand);
 	if (!name)
 		name = find_named_option(shared, operand);
 	if (name)
 		return add_option(a, name, strchr(operand, '=') + 1, f) < 0 ? -1 : 1;
-	if (v->most == 0 && strchr(operand, '='))
-		return refuse_name(v, operand, f);
-	if (!has_period(v) || !isdigit((unsigned char)*operand) || !period_parse(operand, &p))
+	name = v->find_option ? v->find_option(operand, &value) : NULL;
+	if (name)
+		return add_option(a, name, value, f) < 0 ? -1 : 1;
+	if (!has_period(v) || !period_parse(operand, &p))
 		return 0;
 	return add_option(a, "from", operand, f) < 0 || add_option(a, "to", operand, f) < 0 ? -1
 											    : 1;
@@ -269,7 +271,11 @@ static int select_format(struct context *c, const struct verb *v, struct argumen
 int grammar_apply(struct context *c, const struct verb *v, struct arguments *a,
 		  const char **redirect, struct fault *f)
 {
+	static char day[TIME_TEXT]; /* Like argv, it lasts as long as the process. */
+	const char *date = remove_option(a, "date");
 	*redirect = NULL;
+	if (date && add_option(a, "date", day_resolve(date, day), f) < 0)
+		return -1;
 	if (convert_operands(v, a, f) < 0 || (has_period(v) && convert_period(a, f) < 0))
 		return -1;
 	if (has_templates(v) && remove_option(a, "csv") && add_option(a, "format", "csv", f) < 0)

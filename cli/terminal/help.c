@@ -2,6 +2,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "cli/core/actions/actions.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/complete.h"
@@ -406,8 +407,12 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			return 0;
 		fputc('\n', c->out); /* "privacy" is both a topic and a command. */
 	}
+	if (!v && print_family(c, word))
+		return 0;
+	if (!v && (action_typed(word) || kind_by_name(word)))
+		return verb_record.explain(c, word, f);
 	if (!v)
-		return print_family(c, word) ? 0 : verb_refuse(c, word, f);
+		return verb_refuse(c, 1, a->operand, f);
 	if (v->explain)
 		return v->explain(c, a->count > words ? a->operand[words] : NULL, f);
 	help_verb(c, v);

@@ -10,12 +10,14 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/output/text.h"
 #include "cli/core/output/typed_text.h"
 #include "cli/terminal/grammar.h"
 #include "daemon/common/memory.h"
 #include "proto/base/bytes.h"
 #include "proto/base/near.h"
 #include "proto/base/shell.h"
+#include "proto/event/check.h"
 #include "proto/ident/fold.h"
 
 #define OPTIONS_MAX 56
@@ -163,7 +165,7 @@ static const char *meant(const struct option_table *t, const char *word)
 	struct near n = near_to(name);
 	for (unsigned i = 0; i < t->count && t->option[i].name != t->spelling[i]; i++)
 		near_try(&n, t->option[i].name);
-	return n.best;
+	return near_is_close(&n) ? n.best : NULL;
 }
 
 /* What getopt_long() has just refused, as it was typed; a letter among several stands alone. It
@@ -178,13 +180,40 @@ static const char *refused_word(char **argv, char letter[3])
 	return letter;
 }
 
-/* got: what getopt_long() returned, ':' for a value that is missing. verb: "" before one. */
-static int refuse_option(const struct option_table *t, int got, char **argv, const char *verb,
+int verb_refuse_argument(const struct verb *v, const char *word, struct fault *f)
+{
+	struct option_row shared[GRAMMAR_OPTIONS_MAX + 1];
+	struct buffer list = { .max = FAULT_TEXT_MAX / 2 };
+	char help[USAGE_ROOM];
+	grammar_list_options(v, shared);
+	for (const struct option_row *row = v->option; row && row->name; row++)
+		write_format(&list, "--%s, ", row->name);
+	for (const struct option_row *row = shared; row->name; row++) {
+		if (row->help)
+			write_format(&list, "--%s, ", row->name);
+	}
+	write_format(&list, "--json");
+	snprintf(help, sizeof help, "trac help %s", v->name);
+	if (*word == '-' || strchr(word, '='))
+		fault_set(f, FAULT_USAGE,
+			  "unknown option \"%s\". The options are %s. For their meaning, run: %s",
+			  quote_text(word).text, text_end(&list), help);
+	else
+		fault_set(f, FAULT_USAGE,
+			  "too many arguments, starting at \"%s\". This command takes only the "
+			  "options %s. For their meaning, run: %s",
+			  quote_text(word).text, text_end(&list), help);
+	buffer_clear(&list);
+	return -1;
+}
+
+/* got: what getopt_long() returned, ':' for a value that is missing. v: NULL before a command. */
+static int refuse_option(const struct option_table *t, int got, char **argv, const struct verb *v,
 			 struct fault *f)
 {
 	char letter[3], help[48];
 	const char *word = refused_word(argv, letter), *near = got == '?' ? meant(t, word) : NULL;
-	snprintf(help, sizeof help, "trac help%s%s", *verb ? " " : "", verb);
+	snprintf(help, sizeof help, "trac help%s%s", v ? " " : "", v ? v->name : "");
 	if (got == '?' && optopt >= ROW_BASE)
 		return fault_set(f, FAULT_USAGE, "\"%s\": this option does not accept a value. "
 						 "Remove the value", word);
@@ -194,6 +223,8 @@ static int refuse_option(const struct option_table *t, int got, char **argv, con
 	if (got == ':')
 		return fault_set(f, FAULT_USAGE, "a value is missing after \"%s\". Run %s for the "
 						 "list of options", word, help);
+	if (v)
+		return verb_refuse_argument(v, word, f);
 	return fault_set(f, FAULT_USAGE, "unknown option \"%s\". Run %s for the list of options",
 			 word, help);
 }
@@ -210,7 +241,7 @@ int globals_read(struct context *c, int argc, char **argv, int *used, bool *help
 		if (got == -1)
 			break;
 		if (got == '?' || got == ':')
-			return refuse_option(&t, got, argv, "", f);
+			return refuse_option(&t, got, argv, NULL, f);
 		if (got < ROW_BASE)
 			got = GLOBAL_BASE + row_of_letter(global, got);
 		global_set(c, got - GLOBAL_BASE, optarg, help);
@@ -260,6 +291,17 @@ static int rewrite_fields(const struct option_table *t, const struct verb *v, in
 		}
 	}
 	return argc;
+}
+
+/* Rewrites a value that is typed like an option, such as --ready or --today, as an operand. */
+static void rewrite_values(const struct option_table *t, const struct verb *v, int argc,
+			   char **argv)
+{
+	for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {
+		if (!strncmp(argv[i], "--", 2) && !abbreviates_option(t, argv[i] + 2)
+		    && grammar_is_value(v, argv[i] + 2))
+			argv[i] += 2;
+	}
 }
 
 /* Returns true if a word of the command line abbreviates `name`, and no option of the table. */
@@ -329,6 +371,7 @@ int arguments_read(struct context *c, const struct verb *v, int argc, char **arg
 		argc = rewrite_fields(&t, v, argc, argv);
 	grammar_list_options(v, shared);
 	add_shared(&t, shared, argc, argv);
+	rewrite_values(&t, v, argc, argv);
 	*out = (struct arguments){ 0 };
 	opterr = 0;
 	optind = 0;
@@ -337,8 +380,13 @@ int arguments_read(struct context *c, const struct verb *v, int argc, char **arg
 		if (got == -1)
 			break;
 		if (got == '?' || got == ':')
-			return refuse_option(&t, got, argv, v->name, f);
+			return refuse_option(&t, got, argv, v, f);
 		const struct option_row *row = find_row(v, shared, got);
+		if (row && got == 'o' && !strcmp(row->name, "older") && *optarg >= 'a')
+			return fault_set(
+				f, FAULT_USAGE,
+				"-o takes a file name with an extension, or a number of days. "
+				"To choose a format, write --format csv or --format json");
 		if (row && takes_text(row) && typed_text_clean(row->name, optarg, f) < 0)
 			return -1;
 		if (row) {
@@ -487,8 +535,38 @@ static bool is_command(const char *word)
 	return false;
 }
 
-static int refuse_word(const struct context *c, const char *word, struct fault *f)
+/* An action is never recorded without "record", but the advice keeps what followed it. */
+static int refuse_action(const struct action *action, int argc, char **argv, struct fault *f)
 {
+	struct buffer command = { .max = FAULT_TEXT_MAX };
+	write_format(&command, "%s",
+		     shell_command("trac record %s", activity_name(action->id)).text);
+	for (int i = 1; i < argc; i++)
+		write_format(&command, " %s", shell_command("%s", argv[i]).text);
+	if (argc == 1)
+		write_format(&command, " %s", _("DEVICE"));
+	fault_set(f, FAULT_USAGE, "\"%s\" is not a command. To record that it was done, run: %s",
+		  argv[0], text_end(&command));
+	buffer_clear(&command);
+	return -1;
+}
+
+/* The page follows the error, so it is no output that a script could take for an answer. */
+static void attach_first_page(struct context *c)
+{
+	struct context page = *c;
+	size_t size;
+	page.out = open_memstream(&c->details, &size);
+	if (!page.out)
+		return;
+	fputc('\n', page.out);
+	help_first(&page);
+	fclose(page.out);
+}
+
+static int refuse_word(struct context *c, int argc, char **argv, struct fault *f)
+{
+	const char *word = argv[0];
 	const struct action *action = action_typed(word);
 	struct near meant = near_to(word);
 	char restart[COMMAND_MAX];
@@ -502,26 +580,28 @@ static int refuse_word(const struct context *c, const char *word, struct fault *
 				 "\"%s\" is not a command. To look up a device, run: %s", word,
 				 shell_command("trac show %s", word).text);
 	if (action)
-		return fault_set(
-			f, FAULT_USAGE, "\"%s\" is not a command. Run: %s", word,
-			shell_command(_("trac record %s DEVICE"), activity_name(action->id)).text);
+		return refuse_action(action, argc, argv, f);
 	for (unsigned i = 0; c->verbs[i]; i++)
 		near_try(&meant, c->verbs[i]->name);
+	const char *command = near_is_close(&meant) ? meant.best : NULL;
 	for (size_t i = 0; i < sizeof suggestions / sizeof *suggestions; i++) {
 		if (!strcmp(word, suggestions[i][0]))
-			meant.best = suggestions[i][1];
+			command = suggestions[i][1];
 	}
-	if (meant.best)
-		return fault_set(f, FAULT_USAGE, "unknown command \"%s\": did you mean trac %s? "
-						 "Run trac help all for the list of commands",
-						 word, meant.best);
+	if (command)
+		return fault_set(f, FAULT_USAGE,
+				 "unknown command \"%s\": did you mean trac %s? "
+				 "Run trac help all for the list of commands",
+				 word, command);
+	attach_first_page(c);
 	return fault_set(f, FAULT_USAGE, "unknown command \"%s\". Run trac help all for the list of "
 					 "commands", word);
 }
 
 /* For an unknown word: lists the verbs that begin with it, as with "member" alone. */
-int verb_refuse(const struct context *c, const char *word, struct fault *f)
+int verb_refuse(struct context *c, int argc, char **argv, struct fault *f)
 {
+	const char *word = argv[0];
 	const size_t size = strlen(word);
 	const struct verb *v;
 	struct buffer list;
@@ -536,7 +616,7 @@ int verb_refuse(const struct context *c, const char *word, struct fault *f)
 					       word, (int)list.used,
 			       (const char *)list.data);
 	else
-		rc = refuse_word(c, word, f);
+		rc = refuse_word(c, argc, argv, f);
 	buffer_clear(&list);
 	return rc;
 }

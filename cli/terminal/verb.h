@@ -71,6 +71,9 @@ struct verb {
 	int (*explain)(struct context *c, const char *topic, struct fault *f);
 	/* Returns true if --NAME VALUE stands for the operand NAME=VALUE. May be NULL. */
 	bool (*takes_field)(const char *name);
+	/* Returns the option that lists a value which was typed alone, as "step" lists "ready", and
+	 * stores the value as the option takes it. Returns NULL for another word. May be NULL. */
+	const char *(*find_option)(const char *word, const char **value);
 	/* Offers operands and the values of options to a shell (complete.h). It may be NULL. */
 	void (*complete)(const struct completion *request);
 };
@@ -196,9 +199,11 @@ extern const struct verb *const verbs_all[];
 const struct verb *verb_find(const struct context *c, int argc, char **argv, int *words);
 /* Returns true if the word is an action that may be typed without "record" before it. */
 bool verb_is_action(const char *word);
-/* Sets the fault for a word that begins no command, with the commands that the user may have meant.
- * Returns -1. */
-int verb_refuse(const struct context *c, const char *word, struct fault *f);
+/* Sets the fault for words that begin with no command. It names the command that the user may have
+ * meant, or else c->details has the first page of the help. Returns -1. */
+int verb_refuse(struct context *c, int argc, char **argv, struct fault *f);
+/* Refuses a word that is no option or operand of the command, and lists its options. */
+int verb_refuse_argument(const struct verb *v, const char *word, struct fault *f);
 
 /* The value of an option, "" for a switch; NULL: not given. */
 const char *given(const struct arguments *a, const char *name);

@@ -54,3 +54,9 @@ void near_try(struct near *n, const char *word)
 	n->best = word;
 	n->slips = slips;
 }
+
+bool near_is_close(const struct near *n)
+{
+	enum { LONG_WORD = 9 };
+	return n->best && n->slips <= (strlen(n->best) < LONG_WORD ? 1 : 2);
+}

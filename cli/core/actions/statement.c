@@ -6,8 +6,10 @@
 
 #include "cli/core/actions/internal.h"
 #include "cli/core/output/text.h"
+#include "proto/base/shell.h"
 #include "proto/event/check.h"
 #include "proto/event/reflect.h"
+#include "proto/ident/form.h"
 #include "proto/input/value.h"
 
 const char statement_empty_result[] =
@@ -108,12 +110,40 @@ static int add_implied_word(struct statement *s, const char *word, struct fault 
 	return *word ? fields_add_typed(&s->event, s->kind, word, f) : 0;
 }
 
+/* Returns true for a function of a device in a test, or for several with commas between them. */
+static bool is_tested_function(const struct statement *s, const char *list)
+{
+	char one[FIELD_NAME_SIZE];
+	bool is_function = s->kind->tag == TRAC__EVENT__BODY_TESTED && *list;
+	while (is_function && synonym_next(&list, one))
+		is_function = synonym_value(&trac__function__descriptor, one);
+	return is_function;
+}
+
+/* "broken" is a name of the field of failed functions, and "ko" is an outcome. */
+static bool says_failed(const char *word)
+{
+	const char *outcome = synonym_value(&trac__outcome__descriptor, word);
+	return (outcome
+		&& word_value(&trac__outcome__descriptor, outcome) == TRAC__OUTCOME__FAILURE)
+	       || !strcmp(synonym_find("field", "tested", word).meaning, STATED_FAILED);
+}
+
 int statement_add(struct statement *s, const char *typed, const char *value, struct fault *f)
 {
 	char name[FIELD_NAME_SIZE], size[VALUE_OWN_SIZE];
 	if (strlen(typed) >= sizeof name)
 		return fault_set(f, FAULT_USAGE, "unknown field \"%s\": the name is too long",
 				 quote_text(typed).text);
+	/* keyboard=failed means failed=keyboard. */
+	if (is_tested_function(s, typed) && says_failed(value))
+		return fields_add(&s->event, STATED_FAILED, typed, f);
+	if (is_tested_function(s, typed) && synonym_value(&trac__outcome__descriptor, value))
+		return fault_set(
+			f, FAULT_INPUT,
+			"a test has no field \"%s\". Name only the functions that do not work, as in "
+			"failed=keyboard,battery, or write passed if everything works",
+			quote_text(typed).text);
 	if (field_typed(s->kind, typed, name, f) < 0)
 		return -1;
 	const char *implied = resolve_synonym(s, name, value);
@@ -311,42 +341,83 @@ static int check_placeholder(const char *field, const char *value, struct fault 
 	return 0;
 }
 
-/* Returns the number of fields that list the value, and stores one of them. An outcome is that of
- * the action itself. */
-static unsigned find_listing(const struct kind *k, const char *value, const char **field)
+unsigned statement_find_listing(const struct kind *k, const char *value, const char *field[2])
 {
 	unsigned count = 0;
 	*field = "result";
 	if (find_values(k, *field) && synonym_value(&trac__outcome__descriptor, value))
 		return 1;
-	for (const struct field_rule *r = k->field; r->name; r++) {
+	for (const struct field_rule *r = k->field; r->name && count < 2; r++) {
 		const char *name = strcmp(r->name, "medium") ? r->name : "medium.type";
 		const ProtobufCEnumDescriptor *values = find_values(k, name);
-		if (values && synonym_value(values, value)) {
-			*field = name;
-			count++;
-		}
+		if (values && synonym_value(values, value))
+			field[count++] = name;
 	}
 	return count;
 }
 
-/* A word that follows a free text may be the rest of that text, so it is never interpreted. */
-static int name_bare_word(const struct statement *s, const char *word, const char *last_field,
-			  struct fields *out, struct fault *f)
+const char *statement_find_device_field(const char *word)
 {
-	const char *field;
-	const unsigned listings = find_listing(s->kind, word, &field);
-	if (listings == 1 && (!*last_field || find_values(s->kind, last_field)))
-		return fields_add(out, field, word, f);
-	if (!listings && !*last_field)
-		return fields_add_text(out, STATED_DEVICE, word, f);
-	if (listings > 1)
-		return fault_set(f, FAULT_USAGE, "\"%s\" is not FIELD=VALUE",
-				 quote_text(word).text);
+	if (synonym_value(&trac__device_type__descriptor, word))
+		return "type";
+	return !strpbrk(word, "0123456789") && form_maker_known(word) ? "maker" : NULL;
+}
+
+/* Refuses a word without a field, and names the fields that it may be a value of. */
+static int refuse_bare_word(const struct statement *s, const char *word, bool follows_text,
+			    struct fault *f)
+{
+	const char *field[2] = { 0 };
+	if (is_tested_function(s, word) && !follows_text)
+		return fault_set(
+			f, FAULT_USAGE,
+			"\"%s\" is not FIELD=VALUE. If it does not work, write %s. If everything "
+			"works, write only passed",
+			quote_text(word).text, shell_command("failed=%s", word).text);
+	if (!statement_find_listing(s->kind, word, field) || !strcmp(*field, "device_type"))
+		*field = statement_find_device_field(word);
+	if (!*field && strchr(word, ' ')) {
+		field[0] = "model";
+		field[1] = STATED_NOTE;
+	}
+	if (*field && follows_text && !strchr(word, ' '))
+		return fault_set(
+			f, FAULT_USAGE,
+			"\"%s\" is not FIELD=VALUE. Put quotes around a value with spaces, or write %s",
+			quote_text(word).text, shell_command("%s=%s", *field, word).text);
+	if (field[1])
+		return fault_set(f, FAULT_USAGE,
+				 "\"%s\" is not FIELD=VALUE. Did you mean %s or %s?",
+				 quote_text(word).text, shell_command("%s=%s", field[0], word).text,
+				 shell_command("%s=%s", field[1], word).text);
+	if (*field)
+		return fault_set(f, FAULT_USAGE, "\"%s\" is not FIELD=VALUE. Did you mean %s?",
+				 quote_text(word).text, shell_command("%s=%s", *field, word).text);
 	return fault_set(f, FAULT_USAGE,
 			 "\"%s\" is not FIELD=VALUE. Put quotes around a value with spaces, and "
 			 "write devices and outcomes before the first field",
 			 quote_text(word).text);
+}
+
+/* A word that follows a free text may be the rest of that text, so it is never interpreted.
+ * `has_failed`: a word of the command says that the action failed. */
+static int name_bare_word(const struct statement *s, const char *word, const char *last_field,
+			  bool has_failed, struct fields *out, struct fault *f)
+{
+	const char *field[2];
+	const unsigned listings = statement_find_listing(s->kind, word, field);
+	if (*last_field && !find_values(s->kind, last_field))
+		return refuse_bare_word(s, word, true, f);
+	if (listings == 1)
+		return fields_add(out, *field, word, f);
+	if (s->kind->tag == TRAC__EVENT__BODY_TESTED && says_failed(word))
+		return fields_add(out, "result", "failure", f);
+	if (is_tested_function(s, word) && has_failed)
+		return fields_add(out, STATED_FAILED, word, f);
+	if (listings || *last_field || is_tested_function(s, word)
+	    || statement_find_device_field(word))
+		return refuse_bare_word(s, word, false, f);
+	return fields_add_text(out, STATED_DEVICE, word, f);
 }
 
 int statement_read_words(struct statement *s, const char *action, char *const *words, int count,
@@ -355,6 +426,9 @@ int statement_read_words(struct statement *s, const char *action, char *const *w
 	char name[FIELD_NAME_SIZE + 1];
 	const char *last_field = "";
 	struct fields named = { 0 };
+	bool has_failed = false;
+	for (int i = 0; i < count; i++)
+		has_failed |= says_failed(words[i]);
 	int rc = begin(s, action, f);
 	for (int i = 0; rc == 0 && i < count; i++) {
 		const char *equals = strchr(words[i], '=');
@@ -363,7 +437,7 @@ int statement_read_words(struct statement *s, const char *action, char *const *w
 		if (check_placeholder(name, equals ? equals + 1 : words[i], f) < 0)
 			rc = -1;
 		else if (!equals)
-			rc = name_bare_word(s, words[i], last_field, &named, f);
+			rc = name_bare_word(s, words[i], last_field, has_failed, &named, f);
 		else if ((rc = fields_add_typed(&named, s->kind, words[i], f)) == 0)
 			last_field = named.at[named.count - 1].name;
 	}

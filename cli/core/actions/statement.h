@@ -41,6 +41,12 @@ bool statement_is_field(const char *name);
 /* Returns true for a name of the field "result", such as "outcome". */
 bool statement_is_result(const char *name);
 bool statement_is_failure(const char *word);
+/* Stores the first two fields of the kind that list the value, and returns how many it stored. An
+ * outcome is that of the action itself. */
+unsigned statement_find_listing(const struct kind *k, const char *value, const char *field[2]);
+/* Returns "type" or "maker" if the word is a value of that field, or else NULL. Such a word is
+ * never accepted alone: in "dismantled DEVICE screen", it is not the type of the device. */
+const char *statement_find_device_field(const char *word);
 /* Writes the placeholder for a field's value in a proposed command: RESULT for result. Returns
  * `out`. statement_read_words() refuses that word. */
 const char *statement_placeholder(const char *field, char out[FIELD_NAME_SIZE]);

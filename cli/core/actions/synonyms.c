@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/core/actions/internal.h"
+#include "cli/core/output/text.h"
 #include "proto/base/near.h"
 #include "proto/event/check.h"
 #include "proto/event/reflect.h"
@@ -73,14 +74,20 @@ static void refuse_action(const char *word, struct fault *f)
 		near_try(&meant, kind_at(i)->name_fr);
 	}
 	near_try(&meant, "refurbished");
-	if (meant.best)
+	if (near_is_close(&meant)) {
 		fault_set(f, FAULT_INPUT, "\"%s\" is not a kind of event. Did you mean \"%s\"?",
 			  quote_text(word).text, meant.best);
-	else
-		fault_set(
-			f, FAULT_INPUT,
-			"\"%s\" is not a kind of event. To list the kinds, run trac record --help",
-			quote_text(word).text);
+		return;
+	}
+	/* The table begins with the usual actions. */
+	struct buffer usual = { .max = FAULT_TEXT_MAX };
+	for (enum action_id id = 0; id <= ACTION_LOST; id++)
+		write_format(&usual, "%s%s", id ? ", " : "", activity_name(id));
+	fault_set(
+		f, FAULT_INPUT,
+		"\"%s\" is not a kind of event. The usual actions are %s. For the others, run: trac record --help all",
+		quote_text(word).text, text_end(&usual));
+	buffer_clear(&usual);
 }
 
 const struct kind *statement_find_kind(const char *word, const struct action **action,

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cli/core/output/clock.h"
+#include "cli/core/output/day.h"
 #include "cli/core/output/typed_text.h"
 #include "proto/base/array.h"
 #include "proto/calendar/commune.h"
@@ -107,6 +108,17 @@ int fields_set(struct fields *l, const char *name, const char *value, struct fau
 	return fields_add(l, name, value, f);
 }
 
+int fields_add_argument(struct fields *l, const char *name, const char *value, struct fault *f)
+{
+	static const char *const days[] = { "date", "day", "jour", "due", "until", "échéance" };
+	char day[TIME_TEXT];
+	const char *suffix = strrchr(name, '_');
+	bool is_day = suffix && !strcmp(suffix, "_on");
+	for (size_t i = 0; i < sizeof days / sizeof *days; i++)
+		is_day |= word_is(name, days[i]);
+	return fields_add_text(l, name, is_day ? day_resolve(value, day) : value, f);
+}
+
 int fields_add_typed(struct fields *l, const struct kind *k, const char *word, struct fault *f)
 {
 	char typed[FIELD_NAME_SIZE], name[FIELD_NAME_SIZE];
@@ -117,8 +129,9 @@ int fields_add_typed(struct fields *l, const struct kind *k, const char *word, s
 		return fault_set(f, FAULT_USAGE, "unknown field \"%s\": the name is too long",
 				 quote_text(word).text);
 	snprintf(typed, sizeof typed, "%.*s", (int)size, word);
-	return field_typed(k, typed, name, f) < 0 ? -1
-						  : fields_add_text(l, name, word + size + 1, f);
+	if (field_typed(k, typed, name, f) < 0)
+		return -1;
+	return fields_add_argument(l, name, word + size + 1, f);
 }
 
 /* The kind of event that these words say; NULL: none of them does. */

@@ -25,6 +25,8 @@ void fields_clear(struct fields *l);   /* a zeroed struct is an empty list */
 int fields_add(struct fields *l, const char *name, const char *value, struct fault *f);
 /* The same for a value that was typed or pasted: see typed_text_clean(). */
 int fields_add_text(struct fields *l, const char *name, const char *value, struct fault *f);
+/* The same for the argument of a command, in which a day may be "yesterday". */
+int fields_add_argument(struct fields *l, const char *name, const char *value, struct fault *f);
 /* Adds the name to l->empty. */
 void fields_mark_empty(struct fields *l, const char *name);
 /* Appends all fields of `from`, and copies its marks of empty fields. */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/core/output/day.h"
 #include "proto/input/input.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -41,6 +42,30 @@ static bool parse_year(const char *text, struct civil *first)
 	return parse_day(day, first);
 }
 
+/* T stands for the French "trimestre". The quarter may precede the year. */
+static bool parse_quarter(const char *text, struct civil *first)
+{
+	static const char separators[] = "-/. ";
+	char year[PERIOD_TEXT_MAX + 1];
+	const char *quarter = strpbrk(text, "QqTt");
+	if (!quarter || quarter[1] < '1' || quarter[1] > '4')
+		return false;
+	const char *rest = quarter + 2;
+	if (quarter == text)
+		snprintf(year, sizeof year, "%s", rest + strspn(rest, separators));
+	else if (!*rest
+		 && quarter
+			    == text + YEAR_DIGITS
+				       + strspn(text + strnlen(text, YEAR_DIGITS), separators))
+		snprintf(year, sizeof year, "%.*s", YEAR_DIGITS, text);
+	else
+		return false;
+	if (!parse_year(year, first))
+		return false;
+	first->month = 3 * (quarter[1] - '1') + 1;
+	return true;
+}
+
 bool period_is_last_day_of_month(const struct civil *day)
 {
 	struct civil next;
@@ -50,11 +75,14 @@ bool period_is_last_day_of_month(const struct civil *day)
 
 bool period_parse(const char *text, struct period *out)
 {
+	char day[TIME_TEXT];
 	if (strlen(text) > PERIOD_TEXT_MAX)
 		return false;
 	if (parse_year(text, &out->first))
 		out->unit = PERIOD_YEAR;
-	else if (parse_day(text, &out->first))
+	else if (parse_quarter(text, &out->first))
+		out->unit = PERIOD_QUARTER;
+	else if (parse_day(day_resolve(text, day), &out->first))
 		out->unit = PERIOD_DAY;
 	else if (parse_month(text, &out->first))
 		out->unit = PERIOD_MONTH;
@@ -63,6 +91,8 @@ bool period_parse(const char *text, struct period *out)
 	out->last = out->first;
 	if (out->unit == PERIOD_YEAR)
 		out->last.month = 12;
+	if (out->unit == PERIOD_QUARTER)
+		out->last.month += 2;
 	while (out->unit != PERIOD_DAY && !period_is_last_day_of_month(&out->last))
 		out->last.day++;
 	return true;
@@ -72,10 +102,11 @@ int period_parse_limit(const char *option, const char *text, struct civil *day, 
 {
 	struct period p;
 	if (!period_parse(text, &p))
-		return fault_set(f, FAULT_USAGE,
-				 "\"%.40s\" is not a day, a month or a year. Write it as "
-				 "2026-03-31, 2026-03 or 2026",
-				 text);
+		return fault_set(
+			f, FAULT_USAGE,
+			"\"%.40s\" is not a day, a month, a quarter or a year. Write it as "
+			"2026-03-31, yesterday, 2026-03, 2026-Q1 or 2026",
+			text);
 	*day = strcmp(option, "to") == 0 ? p.last : p.first;
 	return 0;
 }

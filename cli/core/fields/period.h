@@ -8,11 +8,12 @@
 #include "proto/calendar/civil.h"
 
 struct period {
-	enum { PERIOD_YEAR, PERIOD_MONTH, PERIOD_DAY } unit;
+	enum { PERIOD_YEAR, PERIOD_QUARTER, PERIOD_MONTH, PERIOD_DAY } unit;
 	struct civil first, last; /* These days are included. Their times and zones are 0. */
 };
 
-/* Parses a year, a month or a day, such as 2026, 2026-03, "mars 2026" or 31/03/2026. */
+/* Parses a year, a quarter, a month or a day, such as 2026, 2026-Q1, "T1 2026", 2026-03,
+ * "mars 2026", 31/03/2026 or "yesterday". */
 bool period_parse(const char *text, struct period *out);
 /* Parses the value of the option "from" or "to", and returns the first or last day in *day. */
 int period_parse_limit(const char *option, const char *text, struct civil *day, struct fault *f);

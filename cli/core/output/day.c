@@ -6,8 +6,10 @@
 
 #include "cli/core/output/clock.h"
 #include "proto/event/event.h"
+#include "proto/ident/fold.h"
 #include "proto/input/input.h"
 
+#define DAY_MS INT64_C(86400000)
 #define NO_BREAK "\xc2\xa0"
 
 const char *day_short(int64_t ms, int zone_minutes, char out[TIME_TEXT])
@@ -31,6 +33,25 @@ const char *day_format(const char *day, char out[TIME_TEXT])
 		return day_short(civil_to_ms(&noon), 0, out);
 	snprintf(out, TIME_TEXT, "%s", day);
 	return out;
+}
+
+const char *day_resolve(const char *word, char out[TIME_TEXT])
+{
+	static const struct {
+		const char *word;
+		int days;
+	} relative[] = {
+		{ "today", 0 }, { "aujourd'hui", 0 }, { "aujourdhui", 0 }, { "yesterday", -1 },
+		{ "hier", -1 }, { "avant-hier", -2 }, { "tomorrow", 1 },   { "demain", 1 },
+	};
+	for (size_t i = 0; i < sizeof relative / sizeof *relative; i++) {
+		if (!fold_is_same(word, relative[i].word))
+			continue;
+		const int64_t now_ms = clock_now_ms();
+		return date_text(now_ms + relative[i].days * DAY_MS, clock_zone(now_ms), false,
+				 out);
+	}
+	return word;
 }
 
 int day_read(const char *typed, char out[TIME_TEXT], struct fault *f)

@@ -8,6 +8,9 @@
 const char *day_short(int64_t ms, int zone_minutes, char out[TIME_TEXT]);
 /* The same for a day such as "2026-03-02". Any other text is copied. */
 const char *day_format(const char *day, char out[TIME_TEXT]);
+/* If the word is "today", "yesterday", "hier" or the like, writes that day as "2026-03-02" and
+ * returns `out`. Returns any other word itself. A file must not have such words. */
+const char *day_resolve(const char *word, char out[TIME_TEXT]);
 /* Reads a day as people type it, and writes it as "2026-03-02". */
 int day_read(const char *typed, char out[TIME_TEXT], struct fault *f);
 

@@ -210,8 +210,12 @@ static int sign(struct proof_work *w, struct fault *f)
 	write_bytes(&w->note, r->sign_proof->note.data, r->sign_proof->note.len);
 	unpack_free(r);
 	proof_note_add(&w->pdf, (struct span){ w->note.data, w->note.used });
-	return w->pdf.failed || w->note.failed ? fault_set(f, FAULT_LIMIT,
-		"the PDF is too large to add its signature") : 0;
+	if (!w->pdf.failed && !w->note.failed)
+		return 0;
+	return fault_set(f, FAULT_LIMIT,
+			 "the certificate exceeds the limit of %d MiB for a PDF. Make several "
+			 "certificates, such as one for each lot",
+			 PDF_BYTES_MAX >> 20);
 }
 
 static int refuse_empty(const struct proof_work *w, struct fault *f)

@@ -40,7 +40,7 @@ refused 65 'origin' record --strict --kind received serial=5CG7XK2 maker=Dell co
 refused 65 'origin mars external' record "${good[@]/origin=external/origin=mars}"
 refused 65 'serial' record "${good[@]/serial=5CG7XK2/serial=To be filled by O.E.M.}"
 refused 65 '2099' record "${good[@]/date=2025-03-03T10:00:00Z/date=2099-01-01T00:00:00Z}"
-refused 65 'date yesterday' record "${good[@]/date=2025-03-03T10:00:00Z/date=yesterday}"
+refused 65 'date someday' record "${good[@]/date=2025-03-03T10:00:00Z/date=someday}"
 refused 65 'commune' record "${good[@]/commune=59350/commune=5935}"
 refused 65 'line 2' record - <<'E'
 {"kind":"stocked","serial":"AB12345678","maker":"HP","place":"shop","date":"2025-03-03"}
