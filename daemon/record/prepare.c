@@ -11,6 +11,7 @@
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
+#include "proto/event/state.h"
 #include "proto/history/history.h"
 #include "proto/ident/ident.h"
 #include "proto/members/standalone.h"
@@ -94,8 +95,8 @@ int add_found_events(struct record *self, struct txn *t, const struct found *fou
 
 bool may_change_delivery(const Trac__Event *e)
 {
-	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-	       || e->body_case == TRAC__EVENT__BODY_RETURNED
+	const enum movement movement = kind_movement(kind_by_tag(e->body_case));
+	return movement == MOVEMENT_ARRIVAL || movement == MOVEMENT_DEPARTURE
 	       || e->body_case == TRAC__EVENT__BODY_CORRECTED;
 }
 
@@ -337,13 +338,14 @@ static int follow_deliveries(struct record *self, struct txn *t, const Trac__Eve
 static int requests_follow_history(struct record *self, struct txn *t, const Trac__Event *e,
 				   bool meets_request, struct fault *f)
 {
-	/* A hand-over that is recorded late can take a delivery error away from an earlier one. */
-	const bool may_take_error = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-				    && privatedb_may_have_cancelled_step(self->privatedb);
-	if (meets_request || may_take_error || e->body_case == TRAC__EVENT__BODY_RETURNED)
+	if (meets_request || e->body_case == TRAC__EVENT__BODY_RETURNED)
 		return follow_deliveries(self, t, e, e, f);
-	if (e->body_case != TRAC__EVENT__BODY_CORRECTED)
+	if (e->body_case != TRAC__EVENT__BODY_CORRECTED) {
+		/* A movement that is recorded late can separate an error from its hand-over. */
+		if (may_change_delivery(e) && privatedb_may_have_cancelled_step(self->privatedb))
+			return follow_deliveries(self, t, e, e, f);
 		return 0;
+	}
 	Trac__Event *subject = open_subject(self, t, e);
 	const int rc = subject && may_change_delivery(subject)
 			       ? follow_deliveries(self, t, e, subject, f)
