@@ -93,12 +93,13 @@ static const struct hand_over *find_hand_over(const struct life *l, const struct
 	return NULL;
 }
 
-/* Returns true if the member's last hand-over before this hand-back is still a departure. */
+/* Returns true if the member has made the last hand-over that was valid at this hand-back. */
 static bool continues_hand_over(const struct life *l, const struct life_line *hand_back)
 {
 	for (const struct life_line *line = hand_back; line-- > l->line;) {
 		const struct hand_over *h = is_hand_over(line) ? find_hand_over(l, line) : NULL;
-		if (h && h->status != HAND_OVER_ERROR)
+		if (h
+		    && (h->status != HAND_OVER_ERROR || life_line_of(l, h->status_by) > hand_back))
 			return strcmp(line->input->author, hand_back->input->author) == 0;
 	}
 	return false;
