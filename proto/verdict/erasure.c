@@ -150,6 +150,31 @@ enum data_state media_data(const struct media_facts *f)
 	return worst;
 }
 
+static bool is_in_later_passage(const struct parts *parts, const struct passage *last,
+				const struct passage_disk *d)
+{
+	for (const struct passage *p = last; earlier(parts, p); p = earlier(parts, p)) {
+		for (uint32_t at = p->first_disk; at != NO_DISK; at = parts->disk[at].next) {
+			if (parts->disk[at].item == d->item)
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Returns true if the device has ended its first passage without data, except on the disks that
+ * were removed and have stayed out of it. */
+static bool has_left_clean(const struct parts *parts, const struct passage *last,
+			   const struct media_facts *first)
+{
+	for (const struct medium_fact *m = first->item; m < first->item + first->count; m++) {
+		if (!data_is_gone(medium_data(m))
+		    && (!m->gone || m->left_at || is_in_later_passage(parts, last, m->disk)))
+			return false;
+	}
+	return !first->is_incomplete;
+}
+
 void media_find(const struct judged *j, struct media_facts *out)
 {
 	const bool is_now = j->as_now && j->cycle + 1 == j->life->cycle_count;
@@ -160,11 +185,11 @@ void media_find(const struct judged *j, struct media_facts *out)
 	const struct passage *first = last;
 	while (first && earlier(j->parts, first))
 		first = earlier(j->parts, first);
-	/* If the device was clean when it first left, the data of the donor are gone for good. */
+	/* If the device was clean when it first left, its later data are not the donor's. */
 	if (j->for_donor && first && first->until) {
 		read_passages(j, first, out);
 		out->until = first->until;
-		if (data_is_gone(media_data(out)))
+		if (has_left_clean(j->parts, last, out))
 			return;
 	}
 	read_passages(j, last, out);
