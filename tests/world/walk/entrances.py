@@ -63,6 +63,14 @@ def comparable(event):
     return event | {'medium.wwn': 'OTHER-'} if is_other_disk(event) else event
 
 
+def without_citation(event):
+    """Once its device has left, a wipe or a destruction cites the disk beside stating its number."""
+    if event['kind'] == 'medium_removed' or 'medium.serial' not in event:
+        return event
+    return {name: value for name, value in event.items()
+            if name not in ('medium.entry', 'medium.entry_position', 'medium.original')}
+
+
 def is_other_disk(event):
     return event.get('medium.wwn', '').startswith('OTHER-')
 

@@ -272,7 +272,7 @@ class Story:
             node.errors.append(f'{step.act} is refused: {text(page.split("<main")[-1])[:500]}')
         return None
 
-    def repeat(self, node, step, entrance, recorded, warnings=None):
+    def repeat(self, node, step, entrance, recorded, warnings=None, is_late=False):
         """Undoes a step and records it at another entrance, with the same result."""
         thing, is_disk = self.world().things[step.thing], step.thing == LOOSE
         if self.world().is_mistaken(step) and entrance == 'scan':
@@ -302,9 +302,9 @@ class Story:
         said = entrances.record(node, entrance, action_of(step, event), self.real(number),
                                 identifiers, event | private)
         if not node.errors:
-            self.checks += [(f'entrances: {entrance} records the same event',
-                             entrances.comparable(entrances.read_event(node, start)),
-                             entrances.comparable(event)),
+            both = map(entrances.comparable, (entrances.read_event(node, start), event))
+            both = map(entrances.without_citation, both) if is_late else both
+            self.checks += [(f'entrances: {entrance} records the same event', *both),
                             (f'entrances: {entrance} gives the same warnings', said,
                              said if warnings is None or self.world().is_mistaken(step)
                              else warnings)]
@@ -353,7 +353,7 @@ class Story:
             return None
         node = self.go_to(target.shop)
         if step.act == 'late':
-            recorded = self.repeat(node, target, via(step), recorded)
+            recorded = self.repeat(node, target, via(step), recorded, is_late=True)
         else:
             fields = {name.removesuffix('_cents'): value for name, value in changes.items()}
             node.errors += filter(None, [
