@@ -29,6 +29,7 @@ struct submission {
 	struct recording recording;
 	unsigned count;
 	struct fields event[EVENTS_MAX];
+	uint64_t first[EVENTS_MAX]; /* An action may add several events. This many precede it. */
 	json_t *errors;
 	bool has_actions; /* Some events depend on the history, which earlier ones change. */
 };
@@ -149,12 +150,11 @@ static int record_events(struct submission *r, struct fault *f)
 	struct batch *b = &r->recording.batch;
 	uint8_t id[EVENT_ID_SIZE];
 	int rc = 0;
-	uint64_t further = 0; /* the descriptions, grades and removals that actions have added */
-	for (unsigned i = 0; rc == 0 && i < r->count; i++) {
+	unsigned added = 0;
+	for (; rc == 0 && added < r->count; added++) {
 		random_event_id(clock_now_ms(), id);
-		rc = action_add_object(&r->recording, &r->event[i], id, 0, f);
-		if (rc == 0)
-			further = b->result.acknowledged + b->count - (i + 1);
+		r->first[added] = b->result.acknowledged + b->count;
+		rc = action_add_object(&r->recording, &r->event[added], id, 0, f);
 	}
 	/* If this fails too, its event comes before the one that failed above. */
 	if (batch_send(b, f) < 0)
@@ -164,7 +164,9 @@ static int record_events(struct submission *r, struct fault *f)
 	fault_unprefix(f, "event %u of %u");
 	if (!is_invalid(r, f))
 		return api_reject_fault(r->call, f);
-	add_error(r, (unsigned)(b->result.acknowledged - further), f);
+	while (added > 1 && r->first[added - 1] > b->result.acknowledged)
+		added--;
+	add_error(r, added - 1, f);
 	return reject_events(r, fault_is(f, event_id_reused) ? 409 : 422);
 }
 

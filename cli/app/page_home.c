@@ -251,22 +251,25 @@ static int web_left(struct visit *v, struct fault *f)
 {
 	char path[PATH_MAX] = "", commune[COMMUNE_SIZE + 1];
 	struct fields event[TALK_PENDING_MAX];
-	struct unsent_events left = { .event = event };
+	struct answered_events left = { .commune = commune };
 	struct batch *b = calloc(1, sizeof *b);
-	unsigned sent;
+	unsigned count = 0;
 	int rc = 0;
 	if (b && v->is_post)
-		left.count = scan_kept_read(KEPT_BY_WEB, v->web->c->home, event, path);
+		count = scan_kept_read(KEPT_BY_WEB, v->web->c->home, event, path);
 	if (*path && !*visit_arg(v, "drop")) {
 		home_commune(v->web->c->home, commune);
 		rc = batch_try(b, v->web->c->home, f);
+		for (unsigned i = 0; rc == 0 && i < count; i++)
+			rc = answered_add(&left, (struct answered_event){ 0 }, &event[i], f);
 		if (rc == 0)
-			rc = scan_send(&left, commune, b, v->web->c->home, NULL, &sent, f);
+			rc = answered_apply(&left, b, false, f);
+		answered_clear(&left);
 		batch_close(b);
 	}
 	if (*path && rc == 0)
 		unlink(path);
-	scan_kept_clear(event, left.count);
+	scan_kept_clear(event, count);
 	free(b);
 	return rc < 0 ? -1 : visit_go(v, "/");
 }

@@ -162,7 +162,8 @@ static int work(struct lot_job *j, const char *word, struct fault *f)
 	int rc = typed_action_plan(&j->typed, f);
 	if (rc == 0)
 		rc = action_apply(&j->typed.plan,
-				  &(struct action_sink){ &j->batch, add_event, &j->batch, true },
+				  &(struct action_sink){ &j->batch, add_event, &j->batch,
+							 .is_id_final = true },
 				  f);
 	if (rc == 0 && !j->c->json && !j->c->quiet)
 		say_understood(j);

@@ -237,18 +237,44 @@ static void take_back(struct scan *b)
 
 /* --- recording --- */
 
+/* Opens the batch again if tracd has closed its connection. */
+static int reconnect(struct scan *b, struct fault *f)
+{
+	const struct batch_options options = b->batch.options;
+	if (b->batch.client.fd >= 0)
+		return 0;
+	batch_close(&b->batch);
+	const int rc = batch_open(&b->batch, b->c->home, f);
+	b->batch.options = options;
+	return rc;
+}
+
+/* Sets *sent to the number of events that are on disk, also after a failure. Each has a fixed id,
+ * so sending it twice records it once. `act` may be NULL. */
 static int send_events(struct scan *b, struct activity_commit *act, unsigned *sent, struct fault *f)
 {
-	const struct fields both[] = { b->talk.form.removal, *b->talk.pending };
-	struct unsent_events events = { .event = b->talk.pending, .count = b->talk.pending_count };
-	if (both->count)
-		events = (struct unsent_events){ .event = both, .count = 2 };
-	b->batch.options.knows_old_disk = act != NULL;
+	const struct talk *s = &b->talk;
+	struct answered_events events = { .commune = s->form.commune,
+					  .is_one_action = act != NULL };
+	int rc = reconnect(b, f);
+	const uint64_t before = b->batch.result.acknowledged;
 	/* At a terminal, the dialogue has shown the warnings that follow from the device's
 	 * status. */
 	b->batch.options.reports_warnings = true;
 	b->batch.options.confirmed = act ? WARNINGS_OF_STATUS : NULL;
-	return scan_send(&events, b->talk.form.commune, &b->batch, b->c->home, act, sent, f);
+	if (act)
+		activity_commit_begin(act, &b->batch);
+	if (rc == 0)
+		rc = answered_add(&events, (struct answered_event){ 0 }, &s->form.removal, f);
+	for (unsigned i = 0; rc == 0 && i < s->pending_count; i++)
+		rc = answered_add(&events, (struct answered_event){ 0 }, &s->pending[i], f);
+	if (rc == 0)
+		rc = answered_apply(&events, &b->batch, false, f);
+	if (act)
+		activity_commit_end(act);
+	answered_clear(&events);
+	*sent = (unsigned)(b->batch.result.acknowledged - before);
+	return rc;
 }
 
 /* Sends the one pending event as an act. The act has the id of the event, which a retry keeps. */

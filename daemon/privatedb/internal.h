@@ -13,9 +13,9 @@
 /* The size of the largest encrypted row. */
 #define SEALED_MAX (HASH_KEY_INPUT_SIZE + ENTRY_SIZE_MAX)
 
-/* The new event that is being prepared. */
+/* The new action that is being prepared. */
 struct staging {
-	const uint8_t *id; /* NULL between events. */
+	const uint8_t *id; /* That of its current event, or NULL between actions. */
 	size_t start;      /* The offset of its first staged row. */
 	enum { STAGING_UNCHANGED, STAGING_TRANSACTION, STAGING_SAVEPOINT } has_begun;
 };
@@ -54,8 +54,10 @@ int connection_end_event(struct privatedb *self, int rc, struct fault *f);
 
 /* --- unsaved.c --- */
 
-/* These two stage a row for the new event. They do nothing between events. */
+/* These three stage a row for the new event. They do nothing between events. */
 void unsaved_stage(struct privatedb *self, uint16_t tag, struct span bytes);
+int unsaved_stage_secret(struct privatedb *self, uint16_t tag, const struct buffer *plain,
+			 struct fault *f);
 int unsaved_stage_text(struct privatedb *self, const char *key, const char *text, struct fault *f);
 /* Returns the encrypted recipient of a staged or journaled event, or an empty span. */
 struct span unsaved_find_recipient(const struct privatedb *self, const uint8_t id[EVENT_ID_SIZE]);
@@ -65,6 +67,13 @@ int unsaved_list_recipients(const struct privatedb *self, const uint8_t *id,
 			    struct recipient_list *out, struct fault *f);
 /* Applies the rows that a backup has taken from the journal. */
 int unsaved_apply_restored(struct privatedb *self, struct private_db *db, struct fault *f);
+
+/* --- private_data.c --- */
+
+int private_data_store(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+		       const Trac__PrivateData *data, struct fault *f);
+int placements_follow_correction(struct privatedb *self, const Trac__Event *correction,
+				 struct fault *f);
 
 /* --- recipients.c --- */
 

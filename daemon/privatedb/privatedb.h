@@ -59,9 +59,12 @@ void privatedb_release(struct privatedb *self);
 
 /* --- new events --- */
 
-/* These two surround the preparation of an event. If `rc` is negative, its changes are undone. */
+/* Call the first before each event of an action is prepared, and the second after the last. If `rc`
+ * is negative, the changes of all these events are undone. */
 void privatedb_begin_event(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE]);
-int privatedb_end_event(struct privatedb *self, int rc, struct fault *f);
+int privatedb_end_action(struct privatedb *self, int rc, struct fault *f);
+/* Stores the private data that have come with the current event. */
+int privatedb_add_data(struct privatedb *self, const Trac__PrivateData *data, struct fault *f);
 /* Returns the rows of the prepared events, for ledger_append(). */
 struct span privatedb_staged_rows(const struct privatedb *self);
 /* Commits the changes of those events once the journal has them, or else rolls them back. */

@@ -361,7 +361,9 @@ int recipients_extract(struct privatedb *self, struct txn *t, Trac__Event *e, st
 	const bool is_named = recipient_name(e) != NULL;
 	enum stays what = STAYS_NAME;
 	if (e->body_case == TRAC__EVENT__BODY_CORRECTED)
-		return requests_follow_correction(self, e, f);
+		return placements_follow_correction(self, e, f) < 0
+			       ? -1
+			       : requests_follow_correction(self, e, f);
 	if (!is_named && !recipient_is_told(e) && !recipient_has_details(e))
 		return 0;
 	if (prepare_row(self, e, f) < 0)

@@ -14,6 +14,7 @@
 #include "proto/wire/unpack.h"
 #include "store/private/contents.h"
 #include "store/private/facts.h"
+#include "store/private/placements.h"
 #include "store/private/requests.h"
 
 #define KEY_OF_TEXTS 't'
@@ -22,10 +23,12 @@
 
 void privatedb_begin_event(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE])
 {
-	self->event = (struct staging){ .id = id, .start = self->staged.used };
+	if (!self->event.id)
+		self->event = (struct staging){ .start = self->staged.used };
+	self->event.id = id;
 }
 
-int privatedb_end_event(struct privatedb *self, int rc, struct fault *f)
+int privatedb_end_action(struct privatedb *self, int rc, struct fault *f)
 {
 	if (rc >= 0 && self->staged.failed)
 		rc = fault_set(f, FAULT_FULL, "not enough memory for recipients");
@@ -45,20 +48,28 @@ void unsaved_stage(struct privatedb *self, uint16_t tag, struct span bytes)
 				  &(struct journal_row){ self->event.id, tag, bytes });
 }
 
-int unsaved_stage_text(struct privatedb *self, const char *key, const char *text, struct fault *f)
+int unsaved_stage_secret(struct privatedb *self, uint16_t tag, const struct buffer *plain,
+			 struct fault *f)
 {
-	struct buffer plain = { .max = ENTRY_SIZE_MAX }, sealed = { .max = SEALED_MAX };
+	struct buffer sealed = { .max = SEALED_MAX };
 	if (!self->event.id)
 		return 0;
+	const struct span bytes = { plain->data, plain->used };
+	const int rc = plain->failed ? fault_set(f, FAULT_FULL, "not enough memory")
+				     : keys_encrypt(self->keys, KEY_OF_TEXTS, bytes, &sealed, f);
+	if (rc == 0)
+		unsaved_stage(self, tag, (struct span){ sealed.data, sealed.used });
+	buffer_clear(&sealed);
+	return rc;
+}
+
+int unsaved_stage_text(struct privatedb *self, const char *key, const char *text, struct fault *f)
+{
+	struct buffer plain = { .max = ENTRY_SIZE_MAX };
 	write_bytes(&plain, key, strlen(key) + 1);
 	write_bytes(&plain, text, strlen(text));
-	const struct span bytes = { plain.data, plain.used };
-	const int rc = plain.failed ? fault_set(f, FAULT_FULL, "not enough memory")
-				    : keys_encrypt(self->keys, KEY_OF_TEXTS, bytes, &sealed, f);
-	if (rc == 0)
-		unsaved_stage(self, TAG_TEXT, (struct span){ sealed.data, sealed.used });
+	const int rc = unsaved_stage_secret(self, TAG_TEXT, &plain, f);
 	buffer_clear(&plain);
-	buffer_clear(&sealed);
 	return rc;
 }
 
@@ -149,14 +160,27 @@ static int redo_recipient(struct privatedb *self, struct private_db *db,
 	return rc;
 }
 
-static int redo_text(struct privatedb *self, struct private_db *db, struct span sealed,
-		     struct fault *f)
+static int redo_private_data(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			     struct span packed, struct fault *f)
+{
+	Trac__PrivateData *data = unpack(&trac__private_data__descriptor, packed, UNPACK_STRICT, f);
+	const int rc = data ? private_data_store(db, event, data, f) : 0;
+	unpack_free(data);
+	return rc;
+}
+
+static int redo_secret(struct privatedb *self, struct private_db *db, const struct journal_row *row,
+		       struct fault *f)
 {
 	static char plain[SEALED_MAX];
+	const struct span sealed = row->bytes;
 	if (sealed.size > SEALED_MAX
 	    || !hash_key_decrypt(keys_hash_key(self->keys), KEY_OF_TEXTS, sealed, (uint8_t *)plain))
 		return 0;
 	const size_t size = sealed.size - HASH_KEY_OVERHEAD;
+	if (row->tag == TAG_PRIVATE_DATA)
+		return redo_private_data(db, row->event, (struct span){ (uint8_t *)plain, size },
+					 f);
 	plain[size] = '\0';
 	const size_t key_size = strlen(plain) + 1;
 	return key_size <= size ? texts_add(db, plain, plain + key_size, f) : 0;
@@ -171,13 +195,15 @@ static int redo_row(struct privatedb *self, const struct journal_row *row, struc
 		return -1;
 	if (journal_row_is_recipient(row, &recipient))
 		return redo_recipient(self, db, &recipient, row->bytes, f);
-	if (row->tag == TAG_TEXT)
-		return redo_text(self, db, row->bytes, f);
+	if (row->tag == TAG_TEXT || row->tag == TAG_PRIVATE_DATA)
+		return redo_secret(self, db, row, f);
 	if (row->tag == TAG_HOUSEHOLDS)
 		return recipients_note_private(self, f);
-	return row->bytes.size == EVENT_ID_SIZE
-		       ? requests_apply_link(self, row->tag, row->bytes.data, row->event, f)
-		       : 0;
+	if (row->bytes.size != EVENT_ID_SIZE)
+		return 0;
+	if (row->tag == TAG_UNPLACE)
+		return placements_correct(db, row->bytes.data, row->event, f);
+	return requests_apply_link(self, row->tag, row->bytes.data, row->event, f);
 }
 
 static int save_row(struct privatedb *self, const struct journal_row *row, struct fault *f)

@@ -38,7 +38,8 @@ struct record {
 	struct deliveries deliveries;
 };
 
-/* The same for a part that ends early, without a refusal, once it has that many recipients. */
+/* The same for a part that ends early, without a refusal, once it has that many recipients.
+ * A part never ends inside an action. */
 struct recorder_part {
 	unsigned first, count, recipients;
 };

@@ -146,7 +146,7 @@ static int check_retry(struct record *self, struct txn *reader, const struct ite
 
 /* What holds for all events of a request: the clock, and what somebody said of them. */
 struct moment {
-	unsigned no_names; /* as in AppendRequest */
+	const Trac__AppendRequest *request;
 	int64_t now_ms;
 	bool wrong; /* the clock is not plausible; why has the reason */
 	struct fault why;
@@ -199,9 +199,12 @@ static int take_out(struct record *self, struct txn *reader, struct item *it, Tr
 	return 0;
 }
 
-static int take_event(struct record *self, struct txn *reader, struct span bytes, Trac__Event *e,
-		      unsigned given, const struct moment *at, struct fault *f)
+static int take_event(struct record *self, struct txn *reader, unsigned position, Trac__Event *e,
+		      const struct moment *at, struct fault *f)
 {
+	const Trac__AppendRequest *a = at->request;
+	const struct span bytes = { a->event[position].data, a->event[position].len };
+	const unsigned given = a->given.len == a->n_event ? a->given.data[position] : 0;
 	struct recorder *r = self->recorder;
 	struct item *it = &r->item[r->count];
 	*it = (struct item){ .offset = r->bytes.used, .size = bytes.size, .keys = r->keys.used };
@@ -212,8 +215,11 @@ static int take_event(struct record *self, struct txn *reader, struct span bytes
 		/* a date that a person gave stands for itself */
 		if (at->wrong && clock_dated(e))
 			return fault_take(f, at->why.code, at->why.text, at->why.parts);
+		if (a->n_private_data
+		    && privatedb_add_data(self->privatedb, a->private_data[position], f) < 0)
+			return -1;
 		if (keys_check_commitment(self->keys, e, f) < 0
-		    || take_out(self, reader, it, e, at->no_names, f) < 0
+		    || take_out(self, reader, it, e, a->no_names, f) < 0
 		    || corrections_check(self, reader, e, f) < 0 || add_salt(r, it, f) < 0)
 			return -1;
 		it->index = self->own->size + (self->own->holding_log ? self->own->holding_size : 0)
@@ -230,26 +236,49 @@ static int take_event(struct record *self, struct txn *reader, struct span bytes
 	return 0;
 }
 
-static int check_and_take(struct record *self, struct txn *reader, struct span bytes,
-			  unsigned given, const struct moment *at, struct fault *f)
+static int check_and_take(struct record *self, struct txn *reader, unsigned position,
+			  const struct moment *at, struct fault *f)
 {
+	const ProtobufCBinaryData *bytes = &at->request->event[position];
 	struct recorder *r = self->recorder;
 	struct item *it = &r->item[r->count];
-	Trac__Event *e = event_checked(bytes, at->now_ms, f);
-	if (!e)
-		return -1;
 	privatedb_begin_event(self->privatedb, it->id);
-	int rc = take_event(self, reader, bytes, e, given, at, f);
-	rc = privatedb_end_event(self->privatedb, rc, f);
+	Trac__Event *e = event_checked((struct span){ bytes->data, bytes->len }, at->now_ms, f);
+	const int rc = e ? take_event(self, reader, position, e, at, f) : -1;
 	unpack_free(e);
-	if (rc < 0) {
-		hashtable_cut(&r->by_id, r->count);
-		r->keys.used = it->keys;
+	if (rc < 0)
 		return -1;
-	}
 	r->fresh += !it->repeated;
 	r->count++;
 	return 0;
+}
+
+static bool continues_action(const Trac__AppendRequest *a, unsigned position)
+{
+	return position < a->n_event && a->continues.len == a->n_event
+	       && a->continues.data[position];
+}
+
+/* Takes all events of the action that begins at *position, or none. Advances *position to the next
+ * action, or to the refused event. */
+static int take_action(struct record *self, struct txn *reader, unsigned *position,
+		       const struct moment *at, struct fault *f)
+{
+	struct recorder *r = self->recorder;
+	const unsigned count = r->count, fresh = r->fresh;
+	const size_t keys = r->keys.used;
+	int rc;
+	do
+		rc = check_and_take(self, reader, *position, at, f);
+	while (rc == 0 && continues_action(at->request, ++*position));
+	if (privatedb_end_action(self->privatedb, rc, f) >= 0)
+		return 0;
+	*position -= rc == 0;
+	hashtable_cut(&r->by_id, count);
+	r->keys.used = keys;
+	r->count = count;
+	r->fresh = fresh;
+	return -1;
 }
 
 void record_add(struct record *self, const Trac__AppendRequest *a, unsigned first, unsigned count,
@@ -278,11 +307,13 @@ void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct
 		       recorder_done *done, void *ctx)
 {
 	struct recorder *r = self->recorder;
-	struct moment at = { .no_names = a->no_names, .now_ms = clock_wall_ms() };
-	const uint8_t *given = a->given.len == a->n_event ? a->given.data : NULL;
+	struct moment at = { .request = a, .now_ms = clock_wall_ms() };
+	unsigned next = part.first;
 	struct request *q;
 	struct txn *reader;
 	struct fault f = { 0 };
+	while (continues_action(a, part.first + part.count))
+		part.count++;
 	if (r->request_count == CONTROL_CLIENTS_MAX || r->count + part.count > COMMIT_EVENTS_MAX
 	    || r->bytes.used > COMMIT_BYTES_MAX)
 		recorder_flush(self);
@@ -298,18 +329,15 @@ void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct
 	if (part.count > 1)
 		privatedb_hold(self->privatedb);
 	const unsigned end = part.first + part.count, full = r->recipients + part.recipients;
-	for (unsigned i = part.first; i < end && r->recipients < full && !q->refused; i++) {
-		const struct span event = { a->event[i].data, a->event[i].len };
-
-		q->refused = check_and_take(self, reader, event, given ? given[i] : 0, &at, &f) < 0;
-	}
+	while (next < end && r->recipients < full && !q->refused)
+		q->refused = take_action(self, reader, &next, &at, &f) < 0;
 	privatedb_release(self->privatedb);
 	txn_abort(reader);
 	q->count = r->count - q->first;
 	if (q->refused)
 		ledger_explain_full(self->ledger, &f);
 	if (q->refused && has_begun && a->n_event > 1)
-		fault_prefix(&f, "event %u of %u", part.first + q->count + 1, (unsigned)a->n_event);
+		fault_prefix(&f, "event %u of %u", next + 1, (unsigned)a->n_event);
 	q->refusal = f;
 	job_activate(&r->flush);
 }

@@ -111,6 +111,11 @@ void control_append(struct server *self, struct call *call)
 		reply_refusal(&f, &call->reply);
 		return;
 	}
+	if (a->n_private_data && a->n_private_data != a->n_event) {
+		fault_set(&f, FAULT_INPUT, "the private data of the event are not valid");
+		reply_refusal(&f, &call->reply);
+		return;
+	}
 	const bool is_paced = a->n_event >= PACED_EVENTS_MIN && has_reader(c);
 	/* A failure to answer an earlier request would close the client in the middle of a part. */
 	if (a->dry_run || (is_paced && c->waiting > 0))

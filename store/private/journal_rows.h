@@ -17,6 +17,8 @@ enum journal_tag {
 	TAG_RETURN,        /* The same for a hand-over that was a delivery error. */
 	TAG_HOUSEHOLDS,    /* Households stay out of the log from this event on. */
 	TAG_DELIVERY,      /* The bytes are the id of a hand-over that is no delivery error. */
+	TAG_PRIVATE_DATA,  /* The bytes are an encrypted PrivateData message. */
+	TAG_UNPLACE,       /* The bytes are the target for placements_correct(). */
 };
 
 struct journal_row {

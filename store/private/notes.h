@@ -4,6 +4,8 @@
 
 #include "store/private/db.h"
 
+#define NOTE_TEXT_MAX 500
+
 struct note_row {
 	int64_t id;         /* assigned by the database, in the order of writing */
 	const char *day;    /* "2026-11-12" */

@@ -107,6 +107,14 @@ int placements_remove(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 		      SQL_ARGS(sql_blob(event, EVENT_ID_SIZE)), f);
 }
 
+int placements_depend_on(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
+			 struct fault *f)
+{
+	struct placement ignored;
+	return select_one(db, SELECT "WHERE event = ?1 OR correction = ?1",
+			  sql_blob(target, EVENT_ID_SIZE), &ignored, f);
+}
+
 int placements_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		       const uint8_t correction[EVENT_ID_SIZE], struct fault *f)
 {

@@ -38,11 +38,14 @@ int placements_each_shelf(struct private_db *db, bool is_descending, placement_v
 int placements_each_ever_on(struct private_db *db, const char *shelf, placement_visit *visit,
 			    void *ctx, struct fault *f);
 
-/* Stores the placement of an event, before the event is sent. */
+/* Stores the placement of an event, unless the event has one. tracd calls it as it records the
+ * event, so that neither exists without the other. */
 int placements_add(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 		   const struct placement *p, struct fault *f);
-/* Deletes the placement of an event that was refused. */
 int placements_remove(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], struct fault *f);
+/* Returns 1 if placements_correct() would change a row for this target, 0 if not, or -1. */
+int placements_depend_on(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
+			 struct fault *f);
 /* Applies a correction of an event, or of an earlier correction, which restores the placement. */
 int placements_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		       const uint8_t correction[EVENT_ID_SIZE], struct fault *f);

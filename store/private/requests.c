@@ -94,14 +94,12 @@ int requests_set_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZ
 	return set_text(db, topics[REQUEST_COMMUNE], hex, commune, f);
 }
 
-int requests_copy_commune(struct private_db *db, const uint8_t from[EVENT_ID_SIZE],
-			  const uint8_t to[EVENT_ID_SIZE], struct fault *f)
+int requests_get_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			 char out[TEXT_MAX + 1], struct fault *f)
 {
-	char hex[EVENT_HEX], commune[TEXT_MAX + 1];
-	hex_write(hex, from, EVENT_ID_SIZE);
-	if (get_text(db, topics[REQUEST_COMMUNE], hex, commune, f) < 0)
-		return -1;
-	return *commune ? requests_set_commune(db, to, commune, f) : 0;
+	char hex[EVENT_HEX];
+	hex_write(hex, event, EVENT_ID_SIZE);
+	return get_text(db, topics[REQUEST_COMMUNE], hex, out, f);
 }
 
 int requests_each_commune(struct private_db *db,

@@ -106,8 +106,8 @@ int requests_set_text(struct private_db *db, const char *code, enum request_text
 /* Stores or lists the communes of households that got a device, by the id of the hand-over. */
 int requests_set_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 			 const char *commune, struct fault *f);
-int requests_copy_commune(struct private_db *db, const uint8_t from[EVENT_ID_SIZE],
-			  const uint8_t to[EVENT_ID_SIZE], struct fault *f);
+int requests_get_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+			 char out[TEXT_MAX + 1], struct fault *f);
 int requests_each_commune(struct private_db *db,
 			  void (*visit)(void *ctx, const uint8_t event[EVENT_ID_SIZE],
 					const char *commune),

@@ -6,7 +6,7 @@
   and the front ends of cli/ may have several headers.
 - Nothing in cli/ uses a subsystem of tracd, and no page or route uses a part of a command.
 - Nothing in cli/core and cli/workshop uses the terminal or the command line.
-- Only batch.c of the module `recording` can build the request that appends events.
+- Only append_request.c of the module `recording` can build the request that appends events.
 - Only the module `parties` reads donors and recipients, except for the history and for corrections.
 
 usage: modules.py BUILD    (in the root of the source tree)
@@ -20,7 +20,7 @@ from os.path import basename, dirname, exists
 
 TERMINAL = {'stdout', 'stderr', 'isatty', 'getopt_long', 'printf', '__printf_chk', 'puts'}
 LIBC_WRAPPERS = {'pthread_sigmask', 'malloc', 'calloc', 'realloc'}
-SENDER = 'cli/core/recording/batch.c'
+SENDER = 'cli/core/recording/append_request.c'
 PAGES = ('cli/app/', 'cli/web/', 'cli/api/')
 # These files show the history, repeat the last action, or undo and edit one.
 HISTORY = ('cli/core/activity/', 'cli/core/corrections/', 'cli/core/actions/describe.c',

@@ -112,6 +112,7 @@ struct action_context {
 	/* Among several devices with one serial number, only the device of this normalised maker is
 	 * selected. The maker may be NULL. */
 	const char *maker;
+	struct batch *batch; /* Lookups include the events that wait in it. It may be NULL. */
 };
 
 struct selection {
@@ -217,10 +218,6 @@ void action_event_id(const struct form *device, const uint8_t request[EVENT_ID_S
 struct activity_commit action_prepare_commit(const struct selection *a,
 					     const struct action_request *q,
 					     char id[2 * EVENT_ID_SIZE + 1]);
-/* Stores the placement of each device, and sends the batch. Removes the placements again if the
- * batch is refused. */
-int action_send(const struct selection *a, const struct placement *placed, struct batch *b,
-		struct fault *f);
 
 /* --- changing a disk --- */
 

@@ -1,5 +1,5 @@
 /* Validates and records the plan of a statement. */
-#include <stdlib.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/core/actions/internal.h"
@@ -89,39 +89,20 @@ bool action_event_at(const struct action_plan *p, uint64_t position, unsigned *d
 	return true;
 }
 
-static int send_events(const struct action_plan *p, const struct action_sink *sink, struct fault *f)
+static void read_private_data(const struct action_plan *p, unsigned device,
+			      struct private_data *out)
 {
-	uint8_t id[EVENT_ID_SIZE];
-	enum planned_event which;
-	unsigned device;
-	for (unsigned i = 0; action_event_at(p, i, &device, &which); i++) {
-		plan_event_id(&p->device[device], which, id);
-		if (sink->add(sink->context, action_planned_event(p, device, which), id, f) < 0) {
-			batch_truncate(sink->batch, 0);
-			return -1;
-		}
-	}
-	return batch_send(sink->batch, f);
-}
-
-static int store_notes(const struct action_plan *p, struct fault *f)
-{
-	const char *text = fields_value(&p->statement->private, STATED_NOTE);
-	char day[TIME_TEXT], key[TEXT_MAX + 1];
-	if (!text || !*text)
-		return 0;
-	struct remarks notes = { p->count, .at = calloc(p->count + 1, sizeof *notes.at) };
-	for (unsigned i = 0; i < p->count; i++) {
-		const struct form *form = &p->selection->device[i];
-		notes.at[i].ident = strdup(selection_device_key(form, key));
-		notes.at[i].text = strdup(text);
-		memcpy(notes.at[i].day, action_today(form, day), sizeof notes.at->day - 1);
-	}
-	const int rc = remarks_add(p->selection->context.home, notes.at, notes.count, f);
-	remarks_clear(&notes);
-	if (rc < 0)
-		fault_prefix(f, "the event is recorded, but its note is not");
-	return rc;
+	const struct form *form = &p->selection->device[device];
+	const char *note = fields_value(&p->statement->private, STATED_NOTE);
+	char day[TIME_TEXT];
+	*out = (struct private_data){ .placement = p->placement[device] };
+	snprintf(out->household_commune, sizeof out->household_commune, "%s",
+		 household_commune(p, device));
+	if (!note)
+		return;
+	selection_device_key(form, out->note.device);
+	memcpy(out->note.day, action_today(form, day), sizeof out->note.day - 1);
+	snprintf(out->note.text, sizeof out->note.text, "%s", note);
 }
 
 bool action_is_compound(const struct action_plan *p)
@@ -131,26 +112,40 @@ bool action_is_compound(const struct action_plan *p)
 	       || first->description.count || first->grade.count;
 }
 
+static int add_events(const struct action_plan *p, const struct action_sink *sink, struct fault *f)
+{
+	const struct statement *s = p->statement;
+	struct private_data data;
+	uint8_t id[EVENT_ID_SIZE];
+	enum planned_event which;
+	unsigned device;
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && action_event_at(p, i, &device, &which); i++) {
+		plan_event_id(&p->device[device], which, id);
+		read_private_data(p, device, &data);
+		sink->batch->annex = (struct event_annex){
+			.continues = i ? action_is_compound(p) : sink->continues,
+			.knows_old_disk = s->knows_old_disk || p->device->removal.count
+					  || fields_value(&s->event, ANSWER_OLD_DISK),
+			.private_data = which == PLANNED_MAIN ? &data : NULL,
+		};
+		rc = sink->add(sink->context, action_planned_event(p, device, which), id, f);
+	}
+	sink->batch->annex = (struct event_annex){ 0 };
+	return rc;
+}
+
 int action_apply(const struct action_plan *p, const struct action_sink *sink, struct fault *f)
 {
 	struct batch *b = sink->batch;
-	const uint64_t before = b->result.acknowledged;
-	const bool was_atomic = b->options.is_atomic;
-	int rc = b->options.is_dry_run ? 0 : placement_store_planned(p, f);
-	b->options.is_atomic |= action_is_compound(p);
-	b->options.knows_old_disk = p->device->removal.count
-				    || fields_value(&p->statement->event, ANSWER_OLD_DISK);
-	if (rc == 0)
-		rc = send_events(p, sink, f);
-	b->options.is_atomic = was_atomic;
-	b->options.knows_old_disk = false;
-	if (b->options.is_dry_run)
-		return rc;
-	if (rc == 0 && b->result.acknowledged > before)
-		return store_notes(p, f);
-	if (!b->result.unsure)
-		placement_remove_unrecorded(p, &b->client);
-	return rc;
+	if (!sink->continues && batch_reserve(b, p->count * PLANNED_COUNT, f) < 0)
+		return -1;
+	const unsigned earlier = b->count;
+	if (add_events(p, sink, f) == 0)
+		return sink->may_wait ? 0 : batch_send(b, f);
+	if (b->count > earlier)
+		batch_truncate(b, earlier);
+	return -1;
 }
 
 int action_record_fields(const struct fields *fields, const uint8_t id[EVENT_ID_SIZE],
@@ -164,9 +159,8 @@ int action_record_fields(const struct fields *fields, const uint8_t id[EVENT_ID_
 				    .is_id_final = sink->is_id_final };
 	int rc = 0;
 	memcpy(q.id, id, sizeof q.id);
-	if (batch_send(q.batch, f) < 0 || statement_read_fields(&s, fields, f) < 0
-	    || action_select_stated(&a, &s, q.batch, f) < 0 || action_plan(&a, &q, &p, f) < 0
-	    || action_validate(&p, 0, q.batch, f) < 0)
+	if (statement_read_fields(&s, fields, f) < 0 || action_select_stated(&a, &s, q.batch, f) < 0
+	    || action_plan(&a, &q, &p, f) < 0 || action_validate(&p, 0, q.batch, f) < 0)
 		rc = -1;
 	else if (sink->add)
 		rc = action_apply(&p, sink, f);
@@ -193,15 +187,17 @@ static int add_of_object(void *object, const struct fields *event, const uint8_t
 int action_add_object(struct recording *r, const struct fields *fields,
 		      const uint8_t id[EVENT_ID_SIZE], unsigned line, struct fault *f)
 {
-	const struct action_sink sink = { &r->batch, add_of_object,
-					  .context = &(struct object){ r, line } };
+	const struct action_sink sink = { &r->batch, add_of_object, &(struct object){ r, line },
+					  .may_wait = true };
 	const int is_literal = recording_add_complete(r, fields, id, line, f);
 	if (is_literal)
 		return is_literal < 0 ? -1 : 0;
-	if (batch_send(&r->batch, f) < 0)
+	if (batch_reserve(&r->batch, PLANNED_COUNT, f) < 0)
 		return -1;
 	if (action_record_fields(fields, id, &sink, f) == 0)
 		return 0;
+	if (r->batch.result.stopped_at) /* The error is about an event that has waited. */
+		return -1;
 	fault_unprefix(f, "line %u");
 	if (line)
 		fault_prefix(f, "line %u", line);

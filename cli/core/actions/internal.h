@@ -14,7 +14,7 @@ int lookup_device(const struct action_context *context, const char *typed, struc
 
 /* --- selection.c --- */
 
-void selection_begin_stated(struct selection *a, const struct batch *b);
+void selection_begin_stated(struct selection *a, struct batch *b);
 void selection_make_forms(struct selection *a, unsigned count);
 /* Writes the normalised identifier under which private data are stored, and returns `out`. */
 const char *selection_device_key(const struct form *device, char out[TEXT_MAX + 1]);
@@ -51,8 +51,29 @@ int stated_fill(struct selection *a, struct form *form, const struct action_requ
 
 void plan_event_id(const struct device_plan *device, enum planned_event which,
 		   uint8_t out[EVENT_ID_SIZE]);
+/* Adds to s->given the fields of the event that no question asks for. */
+int plan_give_fields(struct form *s, const struct action_request *q, struct fault *f);
+
+/* --- answers.c --- */
+
+/* The arrays have one element for each selected device, whose form has its main event. */
+struct filled_forms {
+	unsigned count;
+	struct fields *answers;    /* completed from the device's request for equipment */
+	struct fields *inventory;  /* the event that states its number of disks, or empty */
+	struct selection replaced; /* the device of ANSWER_REPLACES, if any */
+};
+/* Checks the answers, and fills the form of each device. Call answers_clear() also after a
+ * failure. */
+int answers_fill(struct selection *a, const struct action_request *q, struct filled_forms *out,
+		 struct fault *f);
+/* Lists the events in the order of recording. Call answered_clear() also after a failure. */
+int answers_list_events(const struct selection *a, const struct action_request *q,
+			const struct filled_forms *filled, struct answered_events *out,
+			struct fault *f);
+void answers_clear(struct filled_forms *filled);
 /* Adds the errors to the notes, for the entrances that show one text. Returns -1. */
-int plan_refuse_answers(struct selection *a, struct fault *f);
+int answers_refuse(struct selection *a, struct fault *f);
 
 /* --- disk_change.c --- */
 
@@ -78,15 +99,9 @@ bool day_precedes_move(const struct form *s, const char *typed);
 
 /* --- placement.c --- */
 
-/* Computes the placement after the action. out->device is "" if the action does not change it. */
-int placement_after(const char *home, const struct form *s, const struct action *k,
-		    const struct fields *answers, struct placement *out, struct fault *f);
-
-/* The same for one device of a statement. Refuses private data that cannot be stored. */
-int placement_after_statement(struct action_plan *p, unsigned device, struct fault *f);
-/* Stores the placements, and the communes of households, before the events are sent. */
-int placement_store_planned(const struct action_plan *p, struct fault *f);
-void placement_remove_unrecorded(const struct action_plan *p, struct client *c);
+/* Computes the placement of one device after the action, whose member `device` is "" if it does not
+ * change. Refuses private data that cannot be stored. */
+int placement_plan(struct action_plan *p, unsigned device, const struct batch *b, struct fault *f);
 
 /* --- request.c --- */
 
@@ -96,20 +111,17 @@ int action_complete_request(const struct selection *a, unsigned device,
 			    const struct action_request *q, struct fields *out, struct fault *f);
 /* Adds the request, the prescriber, the district and the charter to the fields of a hand-over. */
 int household_give_fields(struct form *s, const struct fields *answers, struct fault *f);
-/* Returns "" unless the event is a hand-over to a household. */
-const char *household_commune(const struct form *s, const struct fields *answers);
-/* Stores the household's commune for each pending hand-over. `answers` is indexed by device. */
-int household_store_communes(const struct selection *a, const struct fields *answers,
-			     struct fault *f);
+/* Returns the commune of the household, or "" unless the event is a hand-over to one. */
+const char *household_commune(const struct action_plan *p, unsigned device);
 
 /* --- share.c --- */
 
 /* Works like form_fill(), but a repair may have several functions, which form->event then lists. */
 int share_fill(struct form *form, struct fields *answers, const struct form_now *now,
 	       struct fields *errors);
-/* Adds the events of one device to the batch, and advances d->now_ms for each. */
+/* Appends the main event of one device, or one event for each repaired function. */
 int share_add(const struct selection *a, unsigned device, const uint8_t request[EVENT_ID_SIZE],
-	      struct batch *b, struct defaults *d, struct fault *f);
+	      struct answered_event one, struct answered_events *out, struct fault *f);
 
 /* --- donor.c --- */
 

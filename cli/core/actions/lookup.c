@@ -186,6 +186,8 @@ int lookup_device(const struct action_context *context, const char *typed, struc
 		*f = (struct fault){ 0 };
 		return 0;
 	}
+	if (rc == 0 && context->batch)
+		rc = batch_extend_view(context->batch, typed, &k.view, f);
 	if (rc == 0 && context->maker)
 		select_maker(&k.view.lives, typed, context->maker);
 	if (rc == 0)

@@ -1,4 +1,4 @@
-/* Derives placements from the answers to an action, and stores them. */
+/* Derives placements from an action. */
 #include <stdio.h>
 #include <string.h>
 
@@ -69,17 +69,30 @@ static int take_due(const struct form *s, const char *typed, const char *lent_on
 	return take_text(due, out->due, sizeof out->due, f);
 }
 
-int placement_after(const char *home, const struct form *s, const struct action *k,
-		    const struct fields *answers, struct placement *out, struct fault *f)
+static int read_latest(const struct batch *b, const struct form *s, struct placement *out,
+		       struct fault *f)
+{
+	if (action_read_placement(b->client.home, s, out, f) < 0)
+		return -1;
+	const struct placement *waiting = batch_find_placement(b, out->device);
+	if (waiting)
+		*out = *waiting;
+	return 0;
+}
+
+static int placement_after(const struct batch *b, const struct form *s, const struct action *k,
+			   const struct fields *answers, struct placement *out, struct fault *f)
 {
 	const struct step *step = state_step(action_kind(k));
 	const char *shelf = answer(answers, ANSWER_SHELF, k->takes_shelf);
 	const char *due = answer(answers, ANSWER_DUE, k->takes_due);
 	struct placement before;
-	if (action_read_placement(home, s, &before, f) < 0)
+	if (read_latest(b, s, &before, f) < 0)
 		return -1;
 	*out = before;
-	if (step->custody == CUSTODY_TAKE || step->next >= STATE_IN_TRANSFER)
+	/* A device that is replaced during its repair stays where it is. */
+	if (k->id != ACTION_REPLACED
+	    && (step->custody == CUSTODY_TAKE || step->next >= STATE_IN_TRANSFER))
 		out->shelf[0] = out->due[0] = out->reserved_for[0] = '\0';
 	if ((*shelf || k->id == ACTION_STORED)
 	    && take_text(shelf, out->shelf, sizeof out->shelf, f) < 0)
@@ -98,48 +111,6 @@ int placement_after(const char *home, const struct form *s, const struct action 
 		out->device[0] = '\0';
 	return 0;
 }
-
-static int store_one(struct private_db *db, const struct form *s, const struct placement *p,
-		     bool remove, struct fault *f)
-{
-	uint8_t event[EVENT_ID_SIZE];
-	if (!*p->device || hex_read(event, sizeof event, fields_value(&s->event, "id")) < 0)
-		return 0;
-	return remove ? placements_remove(db, event, f) : placements_add(db, event, p, f);
-}
-
-static int store_all(const char *home, const struct form *device, const struct placement *p,
-		     unsigned count, bool remove, struct fault *f)
-{
-	unsigned i = 0;
-	while (i < count && !*p[i].device)
-		i++;
-	if (i == count)
-		return 0;
-	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
-	int rc = db ? private_begin(db, f) : -1;
-	if (rc == 0) {
-		for (; rc == 0 && i < count; i++)
-			rc = store_one(db, &device[i], &p[i], remove, f);
-		rc = private_end(db, rc, f);
-	}
-	private_close(db);
-	return rc;
-}
-
-int action_send(const struct selection *a, const struct placement *placed, struct batch *b,
-		struct fault *f)
-{
-	struct fault ignored;
-	int rc = store_all(a->context.home, a->device, placed, a->count, false, f);
-	if (rc == 0)
-		rc = batch_send(b, f);
-	if (rc < 0 && !b->result.unsure && !b->result.recorded && !b->result.known_before)
-		store_all(a->context.home, a->device, placed, a->count, true, &ignored);
-	return rc;
-}
-
-/* --- statements --- */
 
 static int check_private(const struct statement *s, const struct form *form, const struct action *k,
 			 struct fault *f)
@@ -163,10 +134,11 @@ static int check_private(const struct statement *s, const struct form *form, con
 
 static bool states_placement(const struct statement *s)
 {
-	return fields_value(&s->private, ANSWER_SHELF) || fields_value(&s->private, ANSWER_DUE);
+	return fields_value(&s->private, ANSWER_SHELF) || fields_value(&s->private, ANSWER_DUE)
+	       || fields_value(&s->private, ANSWER_RESERVED_FOR);
 }
 
-int placement_after_statement(struct action_plan *p, unsigned device, struct fault *f)
+int placement_plan(struct action_plan *p, unsigned device, const struct batch *b, struct fault *f)
 {
 	const struct statement *s = p->statement;
 	const struct form *form = &p->selection->device[device];
@@ -187,7 +159,7 @@ int placement_after_statement(struct action_plan *p, unsigned device, struct fau
 		rc = fields_say(&answers, f, ANSWER_DAY, date, ANSWER_RESERVED_FOR,
 				fields_value(&p->answers[device], ANSWER_RESERVED_FOR), NULL);
 	if (rc == 0)
-		rc = placement_after(p->selection->context.home, form, &k, &answers, out, f);
+		rc = placement_after(b, form, &k, &answers, out, f);
 	fields_clear(&answers);
 	if (rc < 0)
 		out->device[0] = '\0';
@@ -197,46 +169,4 @@ int placement_after_statement(struct action_plan *p, unsigned device, struct fau
 				_("if it has a shelf or a reservation, that stays, because the "
 				  "private database cannot be read: run trac doctor"));
 	return s->private.count ? rc : 0;
-}
-
-static int store_planned(struct private_db *db, const struct action_plan *p, unsigned device,
-			 struct fault *f)
-{
-	const uint8_t *id = p->device[device].id;
-	const char *commune = household_commune(&p->selection->device[device], &p->answers[device]);
-	if (*commune && requests_set_commune(db, id, commune, f) < 0)
-		return -1;
-	return *p->placement[device].device ? placements_add(db, id, &p->placement[device], f) : 0;
-}
-
-int placement_store_planned(const struct action_plan *p, struct fault *f)
-{
-	unsigned i = 0;
-	while (i < p->count && !*p->placement[i].device
-	       && !*household_commune(&p->selection->device[i], &p->answers[i]))
-		i++;
-	if (i == p->count)
-		return 0;
-	struct private_db *db = private_open(p->selection->context.home, PRIVATE_WRITE, f);
-	int rc = db ? private_begin(db, f) : -1;
-	if (rc == 0) {
-		for (; rc == 0 && i < p->count; i++)
-			rc = store_planned(db, p, i, f);
-		rc = private_end(db, rc, f);
-	}
-	private_close(db);
-	return rc;
-}
-
-void placement_remove_unrecorded(const struct action_plan *p, struct client *c)
-{
-	struct fault ignored; /* The caller reports why the events were refused. */
-	struct private_db *db = NULL;
-	for (unsigned i = 0; i < p->count; i++) {
-		if (!*p->placement[i].device || made_id_is_recorded(c, p->device[i].id))
-			continue;
-		if (db || (db = private_open(c->home, PRIVATE_WRITE, &ignored)))
-			placements_remove(db, p->device[i].id, &ignored);
-	}
-	private_close(db);
 }

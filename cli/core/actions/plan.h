@@ -1,6 +1,7 @@
 /*
- * A plan holds the events and placements of one action. Every entrance makes it with action_plan().
- * The answers come from a form, which may propose usual ones, or from a statement, which may not.
+ * A form, the dialogue, a command, a stream, a list and the API all produce statements.
+ * action_plan() completes a statement, and action_apply() records the plan. The private data of an
+ * event travel with it, and tracd records an action whole or not at all.
  *
  * A kind of event with all its fields, and without a plain device, is literal: it is recorded with
  * exactly those fields, as in all released versions.
@@ -35,15 +36,14 @@ struct device_plan {
 /* The arrays have one element for each selected device. */
 struct action_plan {
 	struct selection *selection;
-	const struct statement *statement; /* NULL for a form */
+	const struct statement *statement;
 	unsigned count;
 	struct device_plan *device;
 	struct fields *answers; /* completed from the device's request for equipment */
 	struct placement *placement;
-	struct selection *replaced; /* the device of ANSWER_REPLACES, or NULL */
 };
 
-/* The events of a statement may still lack fields: see action_validate(). Call action_plan_clear()
+/* The events may still lack fields: see action_validate(). Call action_plan_clear()
  * also after a failure. */
 int action_plan(struct selection *a, const struct action_request *q, struct action_plan *out,
 		struct fault *f);
@@ -90,6 +90,8 @@ struct action_sink {
 		   struct fault *f);
 	void *context;
 	bool is_id_final; /* The id is derived from a row, so household_id() must not change it. */
+	bool may_wait;    /* More actions follow, and the caller sends the batch after the last. */
+	bool continues;   /* The statement and the one before it are one action. */
 };
 /* Finds an event by its position in the order of recording. Returns false after the last. */
 bool action_event_at(const struct action_plan *p, uint64_t position, unsigned *device,
@@ -98,12 +100,40 @@ bool action_event_at(const struct action_plan *p, uint64_t position, unsigned *d
 bool action_is_compound(const struct action_plan *p);
 /* Records the valid plan of a statement, with its placements and its note. */
 int action_apply(const struct action_plan *p, const struct action_sink *sink, struct fault *f);
-/* Reads, plans, validates and records the fields of a JSON object or of a row, after sending the
- * events that wait. Without sink->add, it only validates them. */
+/* Reads, plans, validates and records the fields of a JSON object or of a row. Without sink->add,
+ * it only validates them. */
 int action_record_fields(const struct fields *fields, const uint8_t id[EVENT_ID_SIZE],
 			 const struct action_sink *sink, struct fault *f);
-/* The same for programs. A literal event is only added to the batch, which keeps streams fast. */
+/* The same for programs. The events wait in the batch, and a literal one needs no lookup. */
 int action_add_object(struct recording *r, const struct fields *fields,
 		      const uint8_t id[EVENT_ID_SIZE], unsigned line, struct fault *f);
+
+/* --- forms and the dialogue --- */
+
+/* An event whose questions a user has answered. The pointers are borrowed, and may be NULL. */
+struct answered_event {
+	const struct form *device;    /* Without it, the device is looked up. */
+	const struct action *action;  /* Without it, the action follows from the event. */
+	const struct fields *answers; /* those of a form, which include the private ones */
+	struct fields event;
+};
+
+/* A zeroed list is empty. */
+struct answered_events {
+	struct answered_event *at;
+	unsigned count, room;
+	const char *commune;
+	/* A person has answered for all events at once. Otherwise each is an action of its own, and
+	 * an error has its number. */
+	bool is_one_action;
+};
+
+/* Appends a copy of the event, unless it is empty. */
+int answered_add(struct answered_events *all, struct answered_event one, const struct fields *event,
+		 struct fault *f);
+/* Plans each event as a statement, and records them all unless this is a preview. */
+int answered_apply(const struct answered_events *all, struct batch *b, bool is_preview,
+		   struct fault *f);
+void answered_clear(struct answered_events *all);
 
 #endif

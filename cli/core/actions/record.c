@@ -54,7 +54,7 @@ static void ask_confirmation(struct selection *a, const struct batch *b, struct 
 	write_format(&text, _("Device %s needs your confirmation: "), safe(device));
 	warnings_describe(&a->unconfirmed, &text);
 	if (fields_add(&a->errors, ANSWER_CONFIRMED, text_end(&text), f) == 0)
-		plan_refuse_answers(a, f);
+		answers_refuse(a, f);
 	buffer_clear(&text);
 }
 
@@ -66,22 +66,16 @@ bool action_set_recipient(struct fields *event, const char *person)
 	       || fields_set(event, ANSWER_PERSON, person, &ignored) == 0;
 }
 
-static int send_events(const struct selection *a, const struct action_request *q,
-		       const struct action_plan *p, struct batch *b, struct fault *f)
+static int apply_forms(const struct selection *a, const struct action_request *q,
+		       const struct filled_forms *filled, struct batch *b, bool is_preview,
+		       struct fault *f)
 {
-	struct defaults d = { .now_ms = clock_now_ms(), .commune = a->device->commune };
-	int rc = household_store_communes(a, p->answers, f);
-	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
-		if (p->device[i].removal.count)
-			rc = batch_add(b, &p->device[i].removal, &d, 0, f);
-		if (rc == 0)
-			rc = share_add(a, i, q->id, b, &d, f);
-		if (rc == 0 && p->device[i].description.count)
-			rc = batch_add(b, &p->device[i].description, &d, 0, f);
-	}
-	if (rc == 0 && p->replaced)
-		rc = batch_add(b, &p->replaced->device->event, &d, 0, f);
-	return rc < 0 ? -1 : action_send(a, p->placement, b, f);
+	struct answered_events events;
+	int rc = answers_list_events(a, q, filled, &events, f);
+	if (rc == 0)
+		rc = answered_apply(&events, b, is_preview, f);
+	answered_clear(&events);
+	return rc;
 }
 
 static bool is_recorded(const struct selection *a, const struct action_request *q)
@@ -96,24 +90,22 @@ static bool is_recorded(const struct selection *a, const struct action_request *
 int action_record(struct selection *a, const struct action_request *q, struct fault *f)
 {
 	struct batch *b = malloc(sizeof *b);
-	struct action_plan p = { 0 };
-	if (!b)
-		return fault_set(f, FAULT_IO, "no memory");
-	int rc = action_plan(a, q, &p, f);
+	struct filled_forms filled;
+	int rc = answers_fill(a, q, &filled, f);
 	const char *confirmed = fields_value(q->answers, ANSWER_CONFIRMED);
 	if (rc == 0) {
 		char id[2 * EVENT_ID_SIZE + 1];
 		struct activity_commit commit = action_prepare_commit(a, q, id);
 		struct entered_donor donor = { .key = "" };
 		rc = batch_try(b, a->context.home, f);
-		b->options.is_atomic = b->options.knows_old_disk = true;
+		b->options.is_atomic = true;
 		b->options.confirmed = confirmed ? confirmed : "";
 		activity_commit_begin(&commit, b);
 		if (rc == 0)
 			rc = donor_enter(&donor, a, q, b, f);
 		commit.entry.person = donor.key;
 		if (rc == 0)
-			rc = send_events(a, q, &p, b, f);
+			rc = apply_forms(a, q, &filled, b, false, f);
 		donor_settle(&donor, a, b, rc == 0);
 		if (warnings_first(&b->result.refused) != WARNING_COUNT)
 			ask_confirmation(a, b, f);
@@ -124,7 +116,7 @@ int action_record(struct selection *a, const struct action_request *q, struct fa
 		f->code = FAULT_NONE;
 		rc = 0;
 	}
-	action_plan_clear(&p);
+	answers_clear(&filled);
 	free(b);
 	return rc;
 }
@@ -132,9 +124,17 @@ int action_record(struct selection *a, const struct action_request *q, struct fa
 int action_preview(struct selection *a, const struct action_request *q, struct buffer *out,
 		   struct fault *f)
 {
-	struct action_plan p;
-	const int rc = action_plan(a, q, &p, f);
-	action_plan_clear(&p);
+	struct filled_forms filled;
+	int rc = answers_fill(a, q, &filled, f);
+	if (rc == 0) {
+		struct batch *b = malloc(sizeof *b);
+		rc = batch_try(b, a->context.home, f);
+		if (rc == 0)
+			rc = apply_forms(a, q, &filled, b, true, f);
+		batch_close(b);
+		free(b);
+	}
+	answers_clear(&filled);
 	if (rc == 0)
 		describe_request(a, q, out);
 	return rc;

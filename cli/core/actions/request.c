@@ -90,6 +90,24 @@ static int pick(const struct selection *a, const char *code, bool is_repeated, s
 	return fault_set(f, FAULT_INPUT, "this request is closed. Choose another request");
 }
 
+/* tracd adds a step to a request only when it records the event, so a promise that still waits is
+ * read from that event. */
+static int find_request(const struct selection *a, const struct form *s, struct request *out,
+			struct fault *f)
+{
+	const struct life_input *promise = request_find_promise(form_life(s));
+	if (!promise || promise->index < INDEX_PENDING)
+		return request_find_for_device(a->context.home, form_life(s), out, f);
+	const Trac__Event *e = promise->event;
+	const char *need = NULL;
+	*out = (struct request){ 0 };
+	if (e->body_case == TRAC__EVENT__BODY_RESERVED)
+		need = e->reserved->need;
+	else if (e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
+		need = e->made_available->need;
+	return need ? batch_find_request(a->context.batch, need, out, f) : 0;
+}
+
 int action_complete_request(const struct selection *a, unsigned device,
 			    const struct action_request *q, struct fields *out, struct fault *f)
 {
@@ -104,8 +122,7 @@ int action_complete_request(const struct selection *a, unsigned device,
 	if (a->count > 1 && k->id == ACTION_PASSED_ON && is_lent(s)
 	    && fields_set(out, "mode", "loan", f) < 0)
 		return -1;
-	if (action_propose_mode(a, s, k, out, f) < 0
-	    || request_find_for_device(a->context.home, form_life(s), &r, f) < 0
+	if (action_propose_mode(a, s, k, out, f) < 0 || find_request(a, s, &r, f) < 0
 	    || (code && pick(a, code, action_find_recorded(a, device, q->id), &r, f) < 0)
 	    || request_check_text("commune", answer_of(out, ANSWER_HOUSEHOLD_COMMUNE), f) < 0)
 		return -1;
@@ -140,33 +157,11 @@ int household_give_fields(struct form *s, const struct fields *answers, struct f
 	return 0;
 }
 
-const char *household_commune(const struct form *s, const struct fields *answers)
+const char *household_commune(const struct action_plan *p, unsigned device)
 {
-	return strcmp(answer_of(&s->event, "recipient_type"), "final_user") != 0
-		       ? ""
-		       : answer_of(answers, ANSWER_HOUSEHOLD_COMMUNE);
-}
-
-int household_store_communes(const struct selection *a, const struct fields *answers,
-			     struct fault *f)
-{
-	uint8_t event[EVENT_ID_SIZE];
-	unsigned i = 0;
-	while (i < a->count && !*household_commune(&a->device[i], &answers[i]))
-		i++;
-	if (i == a->count)
-		return 0;
-	struct private_db *db = private_open(a->context.home, PRIVATE_WRITE, f);
-	int rc = db ? private_begin(db, f) : -1;
-	if (rc == 0) {
-		for (; rc == 0 && i < a->count; i++) {
-			const struct form *s = &a->device[i];
-			if (hex_read(event, sizeof event, answer_of(&s->event, "id")) == 0)
-				rc = requests_set_commune(db, event,
-							  household_commune(s, &answers[i]), f);
-		}
-		rc = private_end(db, rc, f);
-	}
-	private_close(db);
-	return rc;
+	const char *stated = answer_of(&p->statement->private, ANSWER_HOUSEHOLD_COMMUNE);
+	const struct fields *event = action_planned_event(p, device, PLANNED_MAIN);
+	if (strcmp(answer_of(event, "recipient_type"), "final_user") != 0)
+		return "";
+	return *stated ? stated : answer_of(&p->answers[device], ANSWER_HOUSEHOLD_COMMUNE);
 }

@@ -62,10 +62,10 @@ static int find_alike(struct selection *a, struct fault *f)
 	return rc;
 }
 
-void selection_begin_stated(struct selection *a, const struct batch *b)
+void selection_begin_stated(struct selection *a, struct batch *b)
 {
 	*a = (struct selection){ .context = { b->client.home, b->member, lang_is_french(),
-					      .thing = "" } };
+					      .thing = "", .batch = b } };
 	buffer_init(&a->notes, FORM_TEXT_MAX);
 }
 

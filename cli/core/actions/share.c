@@ -85,17 +85,10 @@ static int set_share(struct fields *event, const struct fields *whole, const cha
 	return fields_set(event, field, share, f);
 }
 
-static int add_event(const struct fields *event, struct batch *b, struct defaults *d,
-		     struct fault *f)
+static int add_repairs(struct answered_event one, const uint8_t request[EVENT_ID_SIZE],
+		       struct fields *event, struct answered_events *out, struct fault *f)
 {
-	const int rc = batch_add(b, event, d, 0, f);
-	d->now_ms++; /* The time of recording preserves the order of events with one date. */
-	return rc;
-}
-
-static int add_repairs(const struct form *s, const uint8_t request[EVENT_ID_SIZE],
-		       struct fields *event, struct batch *b, struct defaults *d, struct fault *f)
-{
+	const struct form *s = one.device;
 	char list[FORM_LINE_MAX + 1], *rest = list, id_text[2 * EVENT_ID_SIZE + 1];
 	uint8_t id[EVENT_ID_SIZE];
 	unsigned count = 1;
@@ -108,7 +101,7 @@ static int add_repairs(const struct form *s, const uint8_t request[EVENT_ID_SIZE
 		if (fields_set(event, "operation", strsep(&rest, ","), f) < 0
 		    || fields_set(event, "id", id_text, f) < 0
 		    || set_share(event, &s->event, "minutes", i, count, f) < 0
-		    || add_event(event, b, d, f) < 0)
+		    || answered_add(out, one, event, f) < 0)
 			return -1;
 		/* The fitted disk belongs to the first repair, which is that of the storage. */
 		fields_drop(event, "installed.component");
@@ -120,7 +113,7 @@ static int add_repairs(const struct form *s, const uint8_t request[EVENT_ID_SIZE
 }
 
 int share_add(const struct selection *a, unsigned device, const uint8_t request[EVENT_ID_SIZE],
-	      struct batch *b, struct defaults *d, struct fault *f)
+	      struct answered_event one, struct answered_events *out, struct fault *f)
 {
 	const struct form *s = &a->device[device];
 	struct fields event = { 0 };
@@ -129,8 +122,8 @@ int share_add(const struct selection *a, unsigned device, const uint8_t request[
 		rc = set_share(&event, &s->event, "weight_grams", device, a->count, f);
 	if (rc == 0)
 		rc = s->kind->tag == TRAC__EVENT__BODY_REPAIRED
-			     ? add_repairs(s, request, &event, b, d, f)
-			     : add_event(&event, b, d, f);
+			     ? add_repairs(one, request, &event, out, f)
+			     : answered_add(out, one, &event, f);
 	fields_clear(&event);
 	return rc;
 }

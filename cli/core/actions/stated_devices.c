@@ -43,35 +43,14 @@ static int refuse_with_notes(struct selection *a, struct fault *f)
 	return fault_copy(f, FAULT_INPUT, text_end(&a->notes));
 }
 
-/* Reads the facts again with the earlier events of a dry run, which tracd does not have. */
-static int include_tried(struct batch *b, const char *typed, struct form_known *known,
-			 struct fault *f)
-{
-	struct history h = { 0 };
-	int rc = batch_look_up(b, typed, &h, f);
-	const struct life *l = rc == 0 ? life_meant(&h.lives, typed) : NULL;
-	if (l) {
-		known->candidates = 1;
-		known->place = (struct form_place){ 0 };
-		form_known_read(known, &h.lives, &h.parts, l);
-		fields_clear(&known->ident);
-		rc = life_fields(l, &known->ident, f);
-	}
-	history_clear(&h);
-	return rc;
-}
-
-static int look_up(const struct statement *s, struct batch *b, const struct form *form,
+static int look_up(const struct selection *a, const struct statement *s, const struct form *form,
 		   struct form_known *known, struct fault *f)
 {
-	if (action_look_up(b->client.home, form->typed, form->french, known, f) < 0)
+	if (lookup_device(&a->context, form->typed, known, f) < 0)
 		return -1;
-	int rc = 0;
-	if (b->options.is_dry_run && b->result.would_record)
-		rc = include_tried(b, form->typed, known, f);
-	if (rc < 0 || has_other_maker(s, form, known))
+	if (has_other_maker(s, form, known))
 		form_known_clear(known);
-	return rc;
+	return 0;
 }
 
 /* One in 37 serial numbers of this length has the check character of a label by chance. */
@@ -85,8 +64,8 @@ static bool may_be_label_or_serial(const char *word)
 }
 
 /* If a field has the identifier, the form may stay closed, and the event is checked as it is. */
-static int open_form(struct selection *a, const struct statement *s, struct batch *b,
-		     unsigned device, struct fault *f)
+static int open_form(struct selection *a, const struct statement *s, unsigned device,
+		     struct fault *f)
 {
 	struct form *form = &a->device[device];
 	const bool is_word = s->devices.count > 0;
@@ -94,7 +73,7 @@ static int open_form(struct selection *a, const struct statement *s, struct batc
 	struct form_known known;
 	if (!identifier || !form_identify(form, identifier, &a->notes))
 		return is_word ? refuse_with_notes(a, f) : 0;
-	if (look_up(s, b, form, &known, f) < 0)
+	if (look_up(a, s, form, &known, f) < 0)
 		return -1;
 	if (!form_take_known(form, &known, &a->notes) && is_word)
 		return fault_set(
@@ -186,7 +165,7 @@ static bool is_complete(const struct statement *s, const struct form *form)
 
 bool statement_is_literal(const struct statement *s, const struct form *form)
 {
-	return !s->action && !s->devices.count && is_complete(s, form);
+	return s->is_complete || (!s->action && !s->devices.count && is_complete(s, form));
 }
 
 int action_select_stated(struct selection *a, const struct statement *s, struct batch *b,
@@ -194,12 +173,12 @@ int action_select_stated(struct selection *a, const struct statement *s, struct 
 {
 	selection_begin_stated(a, b);
 	selection_make_forms(a, s->devices.count ? s->devices.count : 1);
-	if (statement_is_literal(s, a->device) && !s->description.count && !s->grade.count
-	    && !s->private.count)
+	if (!s->action && statement_is_literal(s, a->device) && !s->description.count
+	    && !s->grade.count && !s->private.count)
 		return 0;
 	for (unsigned i = 0; i < a->count; i++) {
 		const struct form *form = &a->device[i];
-		if (open_form(a, s, b, i, f) < 0 || check_distinct(a, i, f) < 0)
+		if (open_form(a, s, i, f) < 0 || check_distinct(a, i, f) < 0)
 			return -1;
 		if (!s->devices.count || !form->known.is_new
 		    || (a->count == 1 && is_complete(s, form)))

@@ -1,7 +1,7 @@
 /*
  * Fills an event from a statement. The event gets what the word of the action means, and the facts
- * of the device's history. Unlike a form, it never gets the usual answer to a question, because the
- * user has not seen that answer.
+ * of the device's history. It never gets the usual answer to a question, because the user has not
+ * seen that answer.
  */
 #include <stdio.h>
 #include <string.h>
@@ -312,9 +312,6 @@ static int add_identifiers(const struct selection *a, const struct form *form,
 static int add_history(struct form *form, const struct action_request *q, struct fault *f)
 {
 	const Trac__Event *recorded = selection_find_event(form, q->id);
-	const char *need = fields_value(&form->event, "need");
-	if (need && !*need) /* The device serves no request. */
-		fields_drop(&form->event, "need");
 	if (recorded && recorded->body_case == form->kind->tag) {
 		if (add_recorded_facts(form, recorded, f) < 0)
 			return -1;
@@ -353,8 +350,11 @@ int stated_fill(struct selection *a, struct form *form, const struct action_requ
 	    || fields_set(&form->event, "kind", form->kind->name, f) < 0
 	    || add_identifiers(a, form, q->statement, &form->event, f) < 0)
 		return -1;
+	const char *need = fields_value(&form->event, "need");
+	if (need && !*need) /* The device serves no request. */
+		fields_drop(&form->event, "need");
 	if (is_literal)
-		return 0;
+		return q->statement->action ? add_request(form, q->answers, f) : 0;
 	if (rename_old_disk(form, f) < 0)
 		return -1;
 	if ((uses_history && add_history(form, q, f) < 0) || add_test(form, is_strict, f) < 0)

@@ -27,6 +27,8 @@ struct statement {
 	struct fields description, grade; /* the fields that need an event of their own */
 	struct fields private;            /* the note, the shelf and the due date */
 	bool has_unit_price;
+	bool is_complete;    /* The event has all its details, so the history adds none. */
+	bool knows_old_disk; /* The user has stated which disk came out, or that none did. */
 };
 
 /* The refusal of an action whose source has a place for the result, and leaves it empty. */

@@ -204,16 +204,18 @@ int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out,
 				 "record the hand-over again");
 }
 
-static int copy_rows(struct private_db *db, const uint8_t *original, const struct copy *c,
-		     const struct amendment *a, struct fault *f)
+/* Reads the placement and the household's commune, which the copy gets too. */
+static int read_private_data(const char *home, const uint8_t original[EVENT_ID_SIZE],
+			     const struct amendment *a, struct private_data *out, struct fault *f)
 {
-	struct placement p;
-	const int is_placed = placements_of_event(db, original, &p, f);
-	if (a->move)
-		snprintf(p.device, sizeof p.device, "%s", a->typed);
-	if (is_placed < 0 || (is_placed && placements_add(db, c->id, &p, f) < 0))
-		return -1;
-	return requests_copy_commune(db, original, c->id, f);
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	int rc = db ? placements_of_event(db, original, &out->placement, f) : -1;
+	if (rc > 0 && a->move)
+		snprintf(out->placement.device, sizeof out->placement.device, "%s", a->typed);
+	if (rc >= 0)
+		rc = requests_get_commune(db, original, out->household_commune, f);
+	private_close(db);
+	return rc;
 }
 
 static int add_copy(struct copies *all, const Trac__Event *original, const struct amendment *a,
@@ -221,6 +223,7 @@ static int add_copy(struct copies *all, const Trac__Event *original, const struc
 {
 	const char *home = all->batch->client.home;
 	const bool is_real = !all->batch->options.is_dry_run;
+	struct private_data data = { 0 };
 	Trac__Event *whole;
 	if (copies_read_whole(home, original, &whole, f) < 0)
 		return -1;
@@ -237,16 +240,13 @@ static int add_copy(struct copies *all, const Trac__Event *original, const struc
 	int rc = c->event.time_ms != original->time_ms
 			 ? household_hide_copy(all->batch, &c->event, f)
 			 : 0;
+	if (rc == 0 && is_real)
+		rc = read_private_data(home, original->id.data, a, &data, f);
+	all->batch->annex.private_data = &data;
 	if (rc == 0)
 		rc = batch_add_event(all->batch, &c->event, f);
+	all->batch->annex.private_data = NULL;
 	unpack_free(whole);
-	if (rc < 0 || !is_real)
-		return rc;
-	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
-	rc = db ? private_begin(db, f) : -1;
-	if (rc == 0)
-		rc = private_end(db, copy_rows(db, original->id.data, c, a, f), f);
-	private_close(db);
 	return rc;
 }
 
@@ -268,21 +268,6 @@ int copies_add(struct copies *c, const Trac__Event *original, const struct amend
 	return correction_add(c->batch, correction, original->id.data, is_link ? NULL : copy.id, f);
 }
 
-int copies_correct_placements(const char *home, const struct buffer *pairs, struct fault *f)
-{
-	const size_t size = (size_t)2 * EVENT_ID_SIZE;
-	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
-	int rc = db ? private_begin(db, f) : -1;
-	if (rc == 0) {
-		for (size_t at = 0; rc == 0 && at + size <= pairs->used; at += size)
-			rc = placements_correct(db, pairs->data + at,
-						pairs->data + at + EVENT_ID_SIZE, f);
-		rc = private_end(db, rc, f);
-	}
-	private_close(db);
-	return rc < 0 ? -1 : requests_follow_names(home, pairs, f);
-}
-
 int correction_set_request(const char *home, const Trac__Event *hand_over, const char *code,
 			   struct fault *f)
 {
@@ -295,7 +280,7 @@ int correction_set_request(const char *home, const Trac__Event *hand_over, const
 		batch_try(copies.batch, home, f) == 0
 		&& copies_add(&copies, hand_over, &(struct amendment){ .need = code }, f) == 0
 		&& batch_send(copies.batch, f) == 0
-		&& copies_correct_placements(home, &copies.corrected, f) == 0;
+		&& requests_follow_names(home, &copies.corrected, f) == 0;
 	buffer_clear(&copies.corrected);
 	batch_close(copies.batch);
 	free(copies.batch);

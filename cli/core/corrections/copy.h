@@ -26,7 +26,7 @@ struct copies {
 	struct batch *batch;
 	uint8_t edit[EVENT_ID_SIZE]; /* This is the id of the device's first event in the edit. */
 	unsigned count;
-	struct buffer corrected; /* the argument for copies_correct_placements() */
+	struct buffer corrected; /* the argument for requests_follow_names() */
 };
 
 /* Sets *out to the event with its recipient, or to NULL if the log has the whole event. */
@@ -39,9 +39,9 @@ Trac__Event *copies_preview(struct batch *b, const Trac__Event *e, const struct 
 int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
 	       struct fault *f);
 
-/* Applies recorded corrections to the placements, and to the names in requests. `pairs` has the id
+/* Renames the requests of the recipients that recorded corrections have renamed. `pairs` has the id
  * of each target, then that of its correction. */
-int copies_correct_placements(const char *home, const struct buffer *pairs, struct fault *f);
+int requests_follow_names(const char *home, const struct buffer *pairs, struct fault *f);
 
 /* Moves the notes and photos of one serial number to another. */
 int device_move_notes(const char *home, const char *from, const char *to, struct fault *f);

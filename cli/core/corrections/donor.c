@@ -152,7 +152,7 @@ static int retype(const struct correction_request *q, const struct donations *gi
 	int rc = is_open ? retype_devices(r, gifts, f) : -1;
 	activity_commit_end(&commit);
 	if (rc == 0)
-		rc = copies_correct_placements(r->home, &r->copies.corrected, f);
+		rc = requests_follow_names(r->home, &r->copies.corrected, f);
 	batch_close(&r->batch);
 	buffer_clear(&r->copies.corrected);
 	fields_clear(&r->changes);

@@ -440,7 +440,7 @@ static int send_copy(struct target *t, const struct amendment *a, struct activit
 								      : batch_send(&t->batch, f);
 	activity_commit_end(&commit);
 	if (rc == 0 && is_real)
-		rc = copies_correct_placements(t->batch.client.home, &copies.corrected, f);
+		rc = requests_follow_names(t->batch.client.home, &copies.corrected, f);
 	buffer_clear(&copies.corrected);
 	return rc;
 }

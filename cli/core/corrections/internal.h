@@ -53,12 +53,6 @@ int identity_look_up(struct edit *e, struct fault *f);
 /* Refuses a move that is empty, or that would separate the device from its shipment. */
 int identity_check(const struct edit *e, struct fault *f);
 
-/* --- requests.c --- */
-
-/* Renames the requests of the recipients that corrections have renamed. `pairs` is the argument of
- * copies_correct_placements(). */
-int requests_follow_names(const char *home, const struct buffer *pairs, struct fault *f);
-
 /* --- result.c --- */
 
 void result_begin(struct correction_result *r);

@@ -316,22 +316,23 @@ static int send_disk_count(const struct edit *e, const struct form *s, struct se
 	return rc;
 }
 
-static int send_device(const struct edit *e, struct form *s, struct placement *placed,
-		       struct sending *to, struct fault *f)
+static int send_device(const struct edit *e, struct form *s, struct sending *to, struct fault *f)
 {
 	struct edit_values present;
-	if (edit_read_present(e->act, s, &present, placed, f) < 0)
+	struct private_data data = { 0 };
+	if (edit_read_present(e->act, s, &present, &data.placement, f) < 0)
 		return -1;
 	if (!edit_has_change(e, s, &present))
 		return 0;
-	if (make_identified(e, s, &present, to->act, f) < 0
-	    || (!edit_is_untyped(e, &present)
-		&& batch_add(&to->batch, &s->event, &to->defaults, 0, f) < 0))
+	if (make_identified(e, s, &present, to->act, f) < 0)
 		return -1;
+	change_placement(e, s, edit_is_changed(e, s, &present, EDIT_DUE), &data.placement);
+	if (!edit_is_untyped(e, &present)) {
+		to->batch.annex.private_data = &data;
+		if (batch_add(&to->batch, &s->event, &to->defaults, 0, f) < 0)
+			return -1;
+	}
 	to->defaults.now_ms++;
-	change_placement(e, s, edit_is_changed(e, s, &present, EDIT_DUE), placed);
-	if (edit_is_untyped(e, &present))
-		placed->device[0] = '\0';
 	if (identity_change(e, s) == IDENTITY_LINKED && send_link(e, s, to, f) < 0)
 		return -1;
 	if (edit_is_changed(e, s, &present, EDIT_DISKS) && !disk_count_find(s).own
@@ -397,24 +398,19 @@ static int add_answers(const struct edit *e, struct fields *out, struct fault *f
 static int send_devices(struct edit *e, struct sending *to, struct fault *f)
 {
 	const struct selection *a = e->act;
-	struct placement *placed = calloc(a->count + 1, sizeof *placed);
-	int rc = placed ? 0 : fault_set(f, FAULT_IO, "no memory");
-	for (unsigned i = 0; rc == 0 && i < a->count; i++)
-		rc = send_device(e, &a->device[i], &placed[i], to, f);
+	for (unsigned i = 0; i < a->count; i++) {
+		if (send_device(e, &a->device[i], to, f) < 0)
+			return -1;
+	}
 	to->batch.options.no_names = e->no_names && !to->copies.corrected.used ? 2 : 0;
-	if (rc == 0)
-		rc = to->batch.options.is_dry_run ? batch_send(&to->batch, f)
-						  : action_send(a, placed, &to->batch, f);
-	free(placed);
-	return rc;
+	return batch_send(&to->batch, f);
 }
 
 static int move_private_data(struct edit *e, const struct sending *to, struct fault *f)
 {
 	const char *home = e->act->context.home;
 	e->no_names = to->batch.options.no_names;
-	if (to->copies.corrected.used
-	    && copies_correct_placements(home, &to->copies.corrected, f) < 0)
+	if (to->copies.corrected.used && requests_follow_names(home, &to->copies.corrected, f) < 0)
 		return -1;
 	return moves_notes(e) ? device_move_notes(home, e->present.of[e->number],
 						  identity_new(e, e->act->device).value, f)

@@ -12,7 +12,7 @@ struct undoing {
 	struct activity_commit commit;
 	char id[2 * EVENT_ID_SIZE + 1];
 	const struct activity_entry *undone;
-	struct buffer corrected; /* the argument for copies_correct_placements() */
+	struct buffer corrected; /* the argument for requests_follow_names() */
 	struct buffer versions;  /* the ids of one event and of its copies */
 	bool is_standing;        /* One of those versions stands. */
 	unsigned devices;        /* the number of standing events that have a device */
@@ -120,7 +120,7 @@ static int send_corrections(struct undoing *u, const char *home, struct fault *f
 	const bool is_sent = activity_each_event(home, u->undone, correct, u, f) == 0
 			     && correct_versions(u, f) == 0 && batch_send(&u->batch, f) == 0;
 	activity_commit_end(&u->commit);
-	if (!is_sent || copies_correct_placements(home, &u->corrected, f) < 0)
+	if (!is_sent || requests_follow_names(home, &u->corrected, f) < 0)
 		return -1;
 	return u->batch.result.recorded ? notes_follow_undo(home, u->undone, true, f) : 0;
 }

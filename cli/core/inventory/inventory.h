@@ -23,6 +23,7 @@
 #include "proto/donation/donation.h"
 #include "proto/history/history.h"
 #include "proto/wire/control.pb-c.h"
+#include "store/private/notes.h"
 
 /* --- the stock --- */
 
@@ -291,7 +292,7 @@ int alarms_ask_from(struct query *k, const char *home, int64_t from_ms, unsigned
 
 /* --- private notes (store/private/notes.h), which no event contains --- */
 
-#define REMARK_MAX 500
+#define REMARK_MAX NOTE_TEXT_MAX
 struct remark {
 	char day[11];       /* such as "2026-11-12" */
 	char *ident, *text; /* a normalised identifier, and the note; owned */

@@ -36,6 +36,7 @@ struct view {
 	struct life_input *input;          /* in the order of `event` */
 	struct lives lives;
 	struct parts parts;
+	struct history extension; /* the owner of the events that view_extend() has added */
 	bool *asked; /* for each device, whether the query names it */
 	unsigned asked_count;
 	bool asks_all;       /* choose_texts() sets it if the query is not an identifier. */
@@ -114,6 +115,10 @@ void view_clear(struct view *v);
 /* Sets `lacks_report` for each wipe or destruction of this node whose report it has not stored. An
  * event cites only a hash, which anyone can invent. */
 int view_find_missing_reports(struct view *v, struct fault *f);
+
+/* Adds those inputs of `more` that the view lacks to its history, once, and takes ownership of
+ * `more`. They are not among the events of the view, and have no entry. */
+int view_extend(struct view *v, struct history *more, struct fault *f);
 
 const struct proved_entry *view_entry(const struct view *v, const struct life_line *line);
 const struct proved_entry *view_entry_at(const struct view *v, const struct life_input *at);

@@ -21,6 +21,7 @@
 static void clear_events(struct view *v)
 {
 	history_clear(&v->history);
+	history_clear(&v->extension);
 	for (unsigned i = 0; i < (v->is_decoded ? v->bundle.count : v->count); i++)
 		unpack_free(v->event[i]);
 	free(v->event);
@@ -236,6 +237,31 @@ int view_fold(struct view *v, struct texts *typed, struct fault *f)
 		v->entry[v->count] = e;
 		v->event[v->count++] = event;
 	}
+	return compute(v, f) < 0 ? -1 : view_ask(v, f);
+}
+
+static bool has_input(const struct view *v, const struct life_input *other)
+{
+	for (unsigned i = 0; other->index < INDEX_PENDING && i < v->count; i++) {
+		const struct life_input *own = &v->history.input[i];
+		if (own->index == other->index && own->epoch == other->epoch
+		    && !strcmp(own->author, other->author))
+			return true;
+	}
+	return false;
+}
+
+int view_extend(struct view *v, struct history *more, struct fault *f)
+{
+	v->extension = *more;
+	*more = (struct history){ 0 };
+	for (unsigned i = 0; i < v->extension.count; i++) {
+		const struct life_input *input = &v->extension.input[i];
+		if (!has_input(v, input) && history_add(&v->history, input) < 0)
+			return fault_set(f, FAULT_IO, "no memory");
+	}
+	if (v->history.count == v->count)
+		return 0;
 	return compute(v, f) < 0 ? -1 : view_ask(v, f);
 }
 

@@ -2,15 +2,11 @@
 #include "cli/core/recording/internal.h"
 #include "proto/wire/unpack.h"
 
-static bool needs_history(const struct batch *b, const struct kind *k)
+static bool needs_history(const struct kind *k)
 {
-	if (warnings_concern(k) || k->tag == TRAC__EVENT__BODY_RETURNED
-	    || k->tag == TRAC__EVENT__BODY_CORRECTED
-	    || k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
-		return true;
-	if (k->tag == TRAC__EVENT__BODY_RECEIVED && (b->options.is_strict || b->options.is_atomic))
-		return true;
-	return b->count <= ALL_CHECKED_MAX && warnings_may_dispute(k);
+	return warnings_concern(k) || warnings_may_dispute(k)
+	       || k->tag == TRAC__EVENT__BODY_RETURNED || k->tag == TRAC__EVENT__BODY_CORRECTED
+	       || k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
 }
 
 /* Returns the number of events that need a history, or -1. */
@@ -19,11 +15,14 @@ static int open_events(struct batch *b, struct fault *f)
 	int count = 0;
 	for (unsigned i = 0; i < b->count; i++) {
 		struct queued_event *one = &b->queue->event[i];
-		if (!one->kind || !needs_history(b, one->kind))
+		if (!one->kind || !needs_history(one->kind))
 			continue;
 		one->opened = event_open(batch_event(b, i), f);
 		if (!one->opened)
 			return -1;
+		/* A correction may get another target before it enters the set. */
+		if (one->kind->tag == TRAC__EVENT__BODY_CORRECTED)
+			waiting_unindex(b);
 		count++;
 	}
 	return count;
@@ -80,7 +79,7 @@ static int apply_rules(struct batch *b, struct refusal *out, struct fault *f)
 /* A replacement is held back with its correction, or both versions would count. */
 static unsigned count_allowed(const struct batch *b, unsigned refused)
 {
-	unsigned allowed = refused;
+	unsigned allowed = refused < b->count ? batch_action_start(b, refused) : refused;
 	for (unsigned i = b->count; i-- > allowed;) {
 		const Trac__Corrected *c = batch_correction(b, i);
 		if (c && c->has_replacement && batch_find(b, c->replacement.data) < allowed)
@@ -93,8 +92,6 @@ int batch_admit(struct batch *b, struct refusal *out, struct fault *f)
 {
 	struct batch_queue *q = b->queue;
 	out->position = b->count;
-	q->tried_bytes = q->events.bytes.used;
-	q->first_unsent = q->events.unsent_count;
 	int rc = open_events(b, f);
 	const bool has_rules = rc > 0
 			       || (rc == 0 && (b->options.is_dry_run || b->options.finds_effects));
@@ -110,7 +107,5 @@ int batch_admit(struct batch *b, struct refusal *out, struct fault *f)
 		unpack_free(q->event[i].opened);
 		q->event[i].opened = NULL;
 	}
-	if (!b->options.is_dry_run)
-		event_set_clear(&q->events);
 	return rc;
 }

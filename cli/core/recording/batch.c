@@ -1,5 +1,4 @@
 /* Builds events, queues them, and sends them to tracd. */
-#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -69,6 +68,7 @@ static int open_batch(struct batch *b, const char *home, bool repeats, struct fa
 		return fault_set(f, FAULT_IO, "no memory");
 	b->queue->effects = json_array();
 	buffer_init(&b->queue->bytes, BATCH_BYTES + ENTRY_SIZE_MAX + 1024);
+	buffer_init(&b->queue->private_data, SIZE_MAX / 2);
 	if (client_open(&b->client, home, f) < 0)
 		return -1;
 	b->client.repeats = repeats;
@@ -102,6 +102,7 @@ void batch_close(struct batch *b)
 	client_close(&b->client);
 	people_close(&b->people);
 	buffer_clear(&q->bytes);
+	buffer_clear(&q->private_data);
 	private_close(q->private_db);
 	event_set_clear(&q->events);
 	fields_clear(&q->cited);
@@ -241,10 +242,12 @@ static int read_answer(struct batch *b, const Trac__Reply *r, bool again, unsign
  * events reuse are therefore sent once more, so that tracd compares them. Returns their number. */
 static unsigned find_resent(const struct batch *b, ProtobufCBinaryData out[BATCH_EVENTS])
 {
+	const uint32_t tried = b->queue->tried;
 	unsigned count = 0;
-	for (unsigned i = 0; b->options.is_dry_run && i < b->count; i++) {
-		const struct span first = event_set_find_unsent(&b->queue->events, b->queue->id[i]);
-		if (first.size && first.data < b->queue->events.bytes.data + b->queue->tried_bytes)
+	for (unsigned i = 0; tried && i < b->count; i++) {
+		const struct span first = event_set_find_unsent(&b->queue->events, b->queue->id[i],
+								tried);
+		if (first.size)
 			out[count++] = (ProtobufCBinaryData){ first.size, (uint8_t *)first.data };
 	}
 	return count;
@@ -253,40 +256,20 @@ static unsigned find_resent(const struct batch *b, ProtobufCBinaryData out[BATCH
 /* Sends all events once. Sets *accepted to the number of those that are on disk. */
 static int send_all(struct batch *b, unsigned *accepted, struct fault *f)
 {
-	ProtobufCBinaryData event[2 * BATCH_EVENTS];
-	uint8_t given[2 * BATCH_EVENTS] = { 0 };
-	const unsigned resent = find_resent(b, event);
+	ProtobufCBinaryData earlier[BATCH_EVENTS];
+	const unsigned resent = find_resent(b, earlier);
+	const unsigned before = b->client.repeated;
 	*accepted = 0;
 	b->queue->sends++;
-	for (unsigned i = 0; i < b->count; i++) {
-		const struct span bytes = batch_event(b, i);
-		event[resent + i] = (ProtobufCBinaryData){ bytes.size, (uint8_t *)bytes.data };
-		given[resent + i] = b->queue->event[i].given;
-	}
-	Trac__AppendRequest append = TRAC__APPEND_REQUEST__INIT;
-	append.n_event = resent + b->count;
-	append.event = event;
-	append.has_dry_run = append.dry_run = b->options.is_dry_run;
-	/* An older tracd refuses this field. */
-	append.no_names = b->options.no_names;
-	append.has_no_names = b->options.no_names > 0;
-	append.given = (ProtobufCBinaryData){ append.n_event, given };
-	for (unsigned i = 0; i < b->count; i++)
-		append.has_given |= b->queue->event[i].given != 0;
-	Trac__Request request = TRAC__REQUEST__INIT;
-	request.body_case = TRAC__REQUEST__BODY_APPEND;
-	request.append = &append;
-	const unsigned before = b->client.repeated;
 	b->result.stopped_at = b->queue->event[0].line;
-	Trac__Reply *r = client_ask(&b->client, &request, f);
-	/* During an upgrade, the running tracd may refuse the field as unknown. */
-	if (r && append.has_given && r->body_case != TRAC__REPLY__BODY_APPEND) {
-		unpack_free(r);
-		append.has_given = false;
-		r = client_ask(&b->client, &request, f);
-	}
+	Trac__Reply *r = append_request_send(b, earlier, resent, f);
 	const bool again = b->client.repeated > before;
 	int rc = r ? read_answer(b, r, again, resent, accepted, f) : -1;
+	if (r && r->body_case != TRAC__REPLY__BODY_APPEND && f->code == FAULT_INPUT
+	    && b->queue->private_data.used)
+		fault_set(f, FAULT_CONFIG,
+			  "nothing was recorded, because the running tracd is older than trac, and "
+			  "cannot store a shelf or a note. Restart tracd");
 	/* After a refusal nothing more was recorded, except when an earlier attempt got no reply
 	 * or the disk failed: then some of the events may have been written. */
 	if (rc < 0 && !b->options.is_dry_run)
@@ -311,6 +294,9 @@ static void drop(struct batch *b, unsigned first, unsigned last)
 		q->event[first + i].end -= end - start;
 	q->bytes.used -= end - start;
 	b->count = first + rest;
+	if (q->identified > first)
+		q->identified = q->identified > last ? q->identified - (last - first) : first;
+	waiting_unindex(b);
 }
 
 void batch_refuse(struct batch *b, unsigned at, const struct fault *why)
@@ -319,22 +305,7 @@ void batch_refuse(struct batch *b, unsigned at, const struct fault *why)
 	b->listener.refused(b->listener.ctx, b->queue->event[at].line, why);
 	while (next < b->count && b->queue->event[next].line == b->queue->event[at].line)
 		next++;
-	drop(b, at, next);
-}
-
-/* Writes the ids that tracd derives. A packed event begins with the tag and the size of its id. */
-static int derive_ids(struct batch *b, struct fault *f)
-{
-	if (b->count)
-		b->result.stopped_at = b->queue->event[0].line;
-	if (made_ids_ask(&b->client, b->queue->made, b->count, b->queue->id, f) < 0)
-		return -1;
-	for (unsigned i = 0; i < b->count; i++) {
-		uint8_t *event = b->queue->bytes.data + batch_offset(b, i);
-		assert(event[0] == (1 << 3 | 2) && event[1] == EVENT_ID_SIZE);
-		memcpy(event + 2, b->queue->id[i], EVENT_ID_SIZE);
-	}
-	return 0;
+	drop(b, batch_action_start(b, at), next);
 }
 
 static int send_admitted(struct batch *b, struct fault *f)
@@ -373,7 +344,7 @@ static void refuse_second_exits(struct batch *b)
 		  "event, and dismiss this row. If it left twice, accept the row");
 	for (unsigned i = b->count; i-- > 0;) {
 		const struct queued_event *one = &b->queue->event[i];
-		if (!one->is_retry && !one->given && one->kind
+		if (i < b->count && !one->is_retry && !one->given && one->kind
 		    && kind_movement(one->kind) == MOVEMENT_DEPARTURE
 		    && (one->warnings.text[WARNING_ALREADY_GONE]
 			|| one->warnings.text[WARNING_LEAVES_AGAIN]))
@@ -384,13 +355,16 @@ static void refuse_second_exits(struct batch *b)
 static int admit_and_send(struct batch *b, struct fault *f)
 {
 	struct refusal r;
-	if (derive_ids(b, f) < 0 || batch_admit(b, &r, f) < 0)
+	b->result.stopped_at = b->queue->event[0].line;
+	if (waiting_derive_ids(b, f) < 0 || batch_admit(b, &r, f) < 0)
 		return -1;
 	while (r.position < b->count && b->listener.refused) {
 		refuse_with_replacement(b, &r);
 		if (batch_admit(b, &r, f) < 0)
 			return -1;
 	}
+	b->queue->tried = b->queue->first_unsent;
+	waiting_settle(b);
 	if (b->options.refuses_second_exit && b->listener.refused) {
 		refuse_second_exits(b);
 		return send_admitted(b, f);
@@ -415,6 +389,12 @@ int batch_send(struct batch *b, struct fault *f)
 		rc = admit_and_send(b, f);
 	batch_truncate(b, 0);
 	return rc;
+}
+
+int batch_reserve(struct batch *b, unsigned events, struct fault *f)
+{
+	const size_t bytes = b->queue->bytes.used + b->queue->private_data.used;
+	return b->count + events <= BATCH_EVENTS && bytes < BATCH_BYTES / 2 ? 0 : batch_send(b, f);
 }
 
 /* Checks the amounts of a row of a list against those before it. */
@@ -468,37 +448,24 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	return fields_event(l, &own, &b->queue->bytes, b->queue->id[b->count], f);
 }
 
-int batch_look_up(struct batch *b, const char *device, struct history *h, struct fault *f)
-{
-	history_clear(h);
-	if (event_set_look_up(&b->queue->events, &b->client, (char *const *)&device, 1, true, f) < 0
-	    || event_set_fold(&b->queue->events, device, EVENT_SET_ALL, h, f) < 0)
-		return -1;
-	lives_prefer(&h->lives, b->member);
-	return 0;
-}
-
-/* Builds a hand-back that leaves fields to the history of its device. That history may end in this
- * batch, which is therefore sent first. */
+/* Builds a hand-back that leaves fields to the history of its device. */
 static int make_hand_back(struct batch *b, const struct fields *l, const struct defaults *d,
 			  struct fault *f)
 {
 	const char *device = household_device(l), *imei = fields_value(l, "imei");
 	struct fields whole = { 0 };
 	struct history h = { 0 };
-	int rc = batch_send(b, f) < 0 ? -1 : fields_copy(&whole, l, f);
+	int rc = fields_copy(&whole, l, f);
 	/* Phones may share a serial number, so an IMEI that is known decides. */
 	if (rc == 0 && imei)
-		rc = batch_look_up(b, imei, &h, f);
+		rc = waiting_look_up(b, imei, &h, f);
 	if (imei && life_meant(&h.lives, imei))
 		device = imei;
 	else if (rc == 0 && device)
-		rc = batch_look_up(b, device, &h, f);
+		rc = waiting_look_up(b, device, &h, f);
 	if (rc == 0 && device)
 		rc = hand_back_complete(life_meant(&h.lives, device), device, &whole, f);
 	history_clear(&h);
-	if (!b->options.is_dry_run)
-		event_set_clear(&b->queue->events);
 	if (rc == 0)
 		rc = make_event(b, &whole, d, f);
 	fields_clear(&whole);
@@ -521,6 +488,14 @@ static int build(struct batch *b, const struct fields *l, const struct defaults 
 /* Adds the event whose bytes were written last. */
 static int append(struct batch *b, struct queued_event *event, struct fault *f)
 {
+	const struct private_data *data = b->annex.private_data;
+	if (data && (*data->placement.device || *data->note.text || *data->household_commune)) {
+		write_bytes(&b->queue->private_data, data, sizeof *data);
+		event->private_data = (unsigned)(b->queue->private_data.used / sizeof *data);
+	}
+	event->continues = b->annex.continues;
+	event->knows_old_disk = b->annex.knows_old_disk;
+	b->annex = (struct event_annex){ 0 };
 	event->end = b->queue->bytes.used;
 	b->queue->event[b->count++] = *event;
 	if (b->count < BATCH_EVENTS && b->queue->bytes.used < BATCH_BYTES)

@@ -199,7 +199,7 @@ static void check_disks(const struct batch *b, struct queued_event *one, const s
 		if (candidates < 2)
 			text[WARNING_AMBIGUOUS_DISK] = NULL;
 	}
-	if (!inside || b->options.knows_old_disk || b->options.finds_effects)
+	if (!inside || one->knows_old_disk || b->options.finds_effects)
 		return;
 	if (e->body_case == TRAC__EVENT__BODY_UPGRADED && !e->upgraded->removed
 	    && e->upgraded->component == TRAC__COMPONENT__DISK && !event_fills_empty_device(e))

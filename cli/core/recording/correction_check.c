@@ -379,9 +379,7 @@ static int check_all(struct check *k, struct refusal *out, struct fault *f)
 		if (c && is_readable && k->position < out->position && check_correction(k, c, f) < 0
 		    && handle_failure(k, out, f) < 0)
 			return -1;
-		const int rc = event_set_add_unsent(&b->queue->events, batch_event(b, k->position),
-						    b->member, f);
-		if (rc < 0)
+		if (waiting_index(b, k->position + 1, f) < 0)
 			return -1;
 	}
 	if (look_up_devices(k, f) < 0)

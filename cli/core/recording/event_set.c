@@ -23,6 +23,7 @@ struct item {
 	struct life_input input;            /* without its event and author */
 	uint64_t imei;                      /* the hash of its first IMEI, or 0 */
 	uint32_t search;
+	bool is_dropped;
 };
 
 static struct item *item_at(const struct event_set *s, size_t number)
@@ -51,9 +52,18 @@ void event_set_clear(struct event_set *s)
 	buffer_clear(&s->items);
 	buffer_clear(&s->key_items);
 	hashtable_clear(&s->by_key);
+	hashtable_clear(&s->asked);
 	fields_clear(&s->authors);
 	member_log_release(s->members);
 	*s = (struct event_set){ 0 };
+}
+
+void event_set_reset(struct event_set *s)
+{
+	const struct fields authors = s->authors;
+	s->authors = (struct fields){ 0 };
+	event_set_clear(s);
+	s->authors = authors;
 }
 
 /* --- adding --- */
@@ -145,6 +155,18 @@ int event_set_add_unsent(struct event_set *s, struct span event, const char *mem
 	return rc;
 }
 
+void event_set_drop_unsent(struct event_set *s, uint32_t first)
+{
+	for (size_t i = s->items.used / sizeof(struct item); s->unsent_count > first && i-- > 0;) {
+		struct item *item = item_at(s, i);
+		if (item->is_dropped || item->input.index < INDEX_PENDING)
+			continue;
+		item->is_dropped = true;
+		s->unsent_count--;
+	}
+	s->unsent_count = first;
+}
+
 /* Returns the item with that id and the lowest index from `least` on. `author` may be NULL. */
 static const struct item *find_by_id(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE],
 				     const char *author, uint64_t least)
@@ -154,17 +176,19 @@ static const struct item *find_by_id(const struct event_set *s, const uint8_t id
 	for (; key != HASHTABLE_END; key = hashtable_next(&s->by_key, key)) {
 		const struct item *item = item_of_key(s, key);
 		if (!memcmp(item->id, id, EVENT_ID_SIZE) && item->input.index >= least
-		    && (!author || !strcmp(item->author, author))
+		    && !item->is_dropped && (!author || !strcmp(item->author, author))
 		    && (!first || item->input.index < first->input.index))
 			first = item;
 	}
 	return first;
 }
 
-struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE])
+struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE],
+				  uint32_t limit)
 {
 	const struct item *item = find_by_id(s, id, NULL, INDEX_PENDING);
-	return item ? bytes_of(s, item) : (struct span){ NULL, 0 };
+	return item && item->input.index - INDEX_PENDING < limit ? bytes_of(s, item)
+								 : (struct span){ NULL, 0 };
 }
 
 static int add_recorded(struct event_set *s, const struct view *v, struct fault *f)
@@ -243,8 +267,8 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 	}
 }
 
-static int collect(struct event_set *set, const char *identifier, uint32_t limit,
-		   struct history *out, struct fault *f)
+int event_set_collect(struct event_set *set, const char *identifier, uint32_t limit,
+		      struct history *out, struct fault *f)
 {
 	struct search s = { .set = set, .limit = limit, .history = out };
 	char value[TEXT_MAX + 1];
@@ -260,7 +284,7 @@ static int collect(struct event_set *set, const char *identifier, uint32_t limit
 int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
 		   struct fault *f)
 {
-	if (collect(s, identifier, limit, out, f) < 0)
+	if (event_set_collect(s, identifier, limit, out, f) < 0)
 		return -1;
 	return history_compute(out) < 0 ? refuse_memory(f) : 0;
 }
@@ -294,16 +318,39 @@ struct lookup {
 	struct fault *fault;
 };
 
+/* The answer of the hubs includes that of this node. */
+static uint64_t hash_question(const char *identifier, bool asks_hubs)
+{
+	return hash_text(identifier) ^ asks_hubs;
+}
+
+static bool was_asked(const struct event_set *s, const char *identifier, bool asks_hubs)
+{
+	return hashtable_find(&s->asked, hash_question(identifier, true)) != HASHTABLE_END
+	       || hashtable_find(&s->asked, hash_question(identifier, asks_hubs)) != HASHTABLE_END;
+}
+
+int event_set_add_answer(struct event_set *s, const char *identifier, const struct view *v,
+			 struct fault *f)
+{
+	if (add_recorded(s, v, f) < 0)
+		return -1;
+	return hashtable_add(&s->asked, hash_question(identifier, true)) < 0 ? refuse_memory(f) : 0;
+}
+
+static void add_question(struct lookup *l, const char *identifier)
+{
+	if (l->rc < 0 || l->values.count == LOOKUP_LIST_MAX
+	    || was_asked(l->set, identifier, l->asks_hubs))
+		return;
+	l->rc = hashtable_add(&l->set->asked, hash_question(identifier, l->asks_hubs)) < 0
+			? refuse_memory(l->fault)
+			: fields_add(&l->values, "", identifier, l->fault);
+}
+
 static void add_value(void *lookup, const struct ident *id)
 {
-	struct lookup *l = lookup;
-	for (unsigned i = l->values.count;
-	     i-- > 0 && l->values.count - i < LOOKUP_IDENTIFIERS_MAX;) {
-		if (!strcmp(l->values.at[i].value, id->value))
-			return;
-	}
-	if (l->rc == 0 && l->values.count < LOOKUP_LIST_MAX)
-		l->rc = fields_add(&l->values, "", id->value, l->fault);
+	add_question(lookup, id->value);
 }
 
 static int send_lookup(struct lookup *l)
@@ -331,18 +378,19 @@ int event_set_look_up(struct event_set *s, struct client *c, char *const *identi
 	struct lookup l = { .set = s, .client = c, .asks_hubs = asks_hubs, .fault = f };
 	for (unsigned i = 0; l.rc == 0 && i < count; i++) {
 		struct history h;
-		l.rc = collect(s, identifier[i], EVENT_SET_ALL, &h, f);
-		if (l.rc == 0)
-			l.rc = fields_add(&l.values, "", identifier[i], f);
+		l.rc = event_set_collect(s, identifier[i], EVENT_SET_ALL, &h, f);
+		add_question(&l, identifier[i]);
 		for (unsigned k = 0; k < h.count; k++) {
 			if (h.input[k].index >= INDEX_PENDING)
 				event_idents(h.input[k].event, add_value, &l);
 		}
 		history_clear(&h);
 		const bool is_full = l.values.count + LOOKUP_IDENTIFIERS_MAX > LOOKUP_LIST_MAX;
-		if (l.rc == 0 && (is_full || i + 1 == count))
+		if (l.rc == 0 && l.values.count && (is_full || i + 1 == count))
 			l.rc = send_lookup(&l);
 	}
+	if (l.rc < 0)
+		hashtable_clear(&s->asked);
 	fields_clear(&l.values);
 	return l.rc;
 }

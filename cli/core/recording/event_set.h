@@ -11,6 +11,8 @@
 #include "proto/bundle/member_log.h"
 #include "proto/history/history.h"
 
+struct view;
+
 #define EVENT_SET_ALL UINT32_MAX
 
 /* A zeroed set is empty. */
@@ -20,24 +22,36 @@ struct event_set {
 	struct buffer key_items; /* the item of each key in by_key, as uint32_t */
 	struct fields authors;   /* Histories point to these names, also while the set grows. */
 	struct member_log *members; /* of the last lookup, or NULL */
+	struct hashtable asked;     /* the identifiers that were looked up */
 	uint32_t unsent_count;
 	uint32_t search; /* marks the items that the current search has found */
 };
 
 void event_set_clear(struct event_set *s);
+/* Empties the set, but keeps the names to which earlier histories point. */
+void event_set_reset(struct event_set *s);
 /* Adds an event that `member` is about to record. Its index is INDEX_PENDING plus its number,
  * which is s->unsent_count. */
 int event_set_add_unsent(struct event_set *s, struct span event, const char *member,
 			 struct fault *f);
-/* Returns the first of the unsent events with that id, or an empty span. */
-struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE]);
+/* Removes the unsent events from that number on. */
+void event_set_drop_unsent(struct event_set *s, uint32_t first);
+/* Returns the first unsent event with that id and a number below `limit`, or an empty span. */
+struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE],
+				  uint32_t limit);
+/* Adds the result of a lookup of one identifier for which the hubs were asked. */
+int event_set_add_answer(struct event_set *s, const char *identifier, const struct view *v,
+			 struct fault *f);
 /* Adds the recorded events of these identifiers and of those that the set links to them. With
- * `asks_hubs`, the events that only other nodes hold are included. */
+ * `asks_hubs`, the events that only other nodes hold are included. Nothing is asked twice. */
 int event_set_look_up(struct event_set *s, struct client *c, char *const *identifier,
 		      unsigned count, bool asks_hubs, struct fault *f);
 
-/* Folds the events of one identifier. Unsent events count if their number is below `limit`.
+/* Finds the events of one identifier. Unsent events count if their number is below `limit`.
  * history_clear() is due also after a failure. */
+int event_set_collect(struct event_set *s, const char *identifier, uint32_t limit,
+		      struct history *out, struct fault *f);
+/* The same, and computes the history. */
 int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
 		   struct fault *f);
 

@@ -46,7 +46,8 @@ static int hash_text_id(struct batch *b, const char *text, uint8_t id[EVENT_ID_S
 
 static bool is_earlier_event(struct batch *b, const uint8_t id[EVENT_ID_SIZE])
 {
-	return batch_find(b, id) < b->count || event_set_find_unsent(&b->queue->events, id).size
+	return batch_find(b, id) < b->count
+	       || event_set_find_unsent(&b->queue->events, id, EVENT_SET_ALL).size
 	       || made_id_is_recorded(&b->client, id);
 }
 

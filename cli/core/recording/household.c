@@ -66,12 +66,12 @@ static int64_t later_ms(const Trac__ProvedLog *log, int64_t last, int64_t to_ms)
 	return last;
 }
 
-/* Like later_ms(), for the events of a dry run, which tracd does not have. */
-static int64_t later_tried_ms(struct batch *b, const char *device, int64_t last, int64_t to_ms)
+/* Like later_ms(), for the events that tracd does not have yet. */
+static int64_t later_unsent_ms(struct batch *b, const char *device, int64_t last, int64_t to_ms)
 {
 	struct history h;
 	struct fault ignored;
-	event_set_fold(&b->queue->events, device, EVENT_SET_ALL, &h, &ignored);
+	event_set_collect(&b->queue->events, device, EVENT_SET_ALL, &h, &ignored);
 	for (unsigned i = 0; i < h.count; i++) {
 		const int64_t ms = h.input[i].event->time_ms;
 		last = ms > last && ms <= to_ms ? ms : last;
@@ -99,41 +99,36 @@ static int64_t last_ms(struct batch *b, const char *device, int64_t from_ms, int
 		for (size_t i = 0; i < k.view.bundle.message->n_log; i++)
 			last = later_ms(k.view.bundle.message->log[i], last, to_ms);
 	query_clear(&k);
-	return b->options.is_dry_run ? later_tried_ms(b, device, last, to_ms) : last;
+	return later_unsent_ms(b, device, last, to_ms);
 }
 
-/* Whether an event that waits names the device. */
-static bool is_waiting(const struct batch *b, const char *device, size_t end)
-{
-	return device && end && memmem(b->queue->bytes.data, end, device, strlen(device));
-}
-
-/* `waiting` is the size of the events that must be sent first if they name the device. Returns 1,
- * or -1. */
-static int hide_time(struct batch *b, const struct fields *l, const Trac__Event *e, size_t waiting,
+/* Returns 1, or -1. */
+static int hide_time(struct batch *b, const struct fields *l, const Trac__Event *e,
 		     struct defaults *d, struct fault *f)
 {
 	const char *device = household_device(l);
-	int rc = 1;
 	const int64_t ms = e->time_ms;
 	/* days are cut where the workshop is, whatever zone was given */
 	d->zone_minutes = commune_zone(b->commune, ms, e->zone_minutes);
 	const int64_t day = ms - (ms + d->zone_minutes * INT64_C(60000)) % DAY_MS;
 	const bool is_day = ms == day + NOON_MS;
-	if (!is_day && is_waiting(b, device, waiting))
-		rc = batch_send(b, f) < 0 ? -1 : 1;
+	if (!is_day && (waiting_derive_ids(b, f) < 0 || waiting_index(b, b->count, f) < 0))
+		return -1;
 	/* On the day when summer time begins, midnight still had the winter offset. */
 	const int gained = d->zone_minutes - commune_zone(b->commune, day, e->zone_minutes);
 	const int64_t start = gained > 0 ? day + gained * INT64_C(60000) : day;
 	d->coarse = true;
-	d->time_ms = is_day || rc < 0 ? ms : last_ms(b, device, start, ms) + 1;
+	d->time_ms = is_day ? ms : last_ms(b, device, start, ms) + 1;
 	/* The answer about a serial number that many phones share may omit this phone. */
 	const char *imei = fields_value(l, "imei");
-	if (!is_day && rc >= 0 && imei && imei != device)
+	if (!is_day && imei && imei != device)
 		d->time_ms = last_ms(b, imei, d->time_ms, ms) + 1;
+	/* The next event may have the same millisecond, and must not precede this one. */
+	if (ms == d->now_ms && d->time_ms > ms)
+		d->time_ms = ms;
 	/* who records it on the day itself says when it was */
 	d->recorded_ms = d->now_ms - day < DAY_MS ? d->time_ms : d->now_ms;
-	return rc;
+	return 1;
 }
 
 int household_hide(struct batch *b, const struct fields *l, struct span tried, struct defaults *d,
@@ -141,8 +136,7 @@ int household_hide(struct batch *b, const struct fields *l, struct span tried, s
 {
 	struct fault ignored;
 	Trac__Event *e = event_open(tried, &ignored);
-	const size_t waiting = b->queue->bytes.used - tried.size;
-	const int rc = e && is_about_household(e) ? hide_time(b, l, e, waiting, d, f) : 0;
+	const int rc = e && is_about_household(e) ? hide_time(b, l, e, d, f) : 0;
 	unpack_free(e);
 	return rc;
 }
@@ -153,7 +147,7 @@ int household_hide_copy(struct batch *b, Trac__Event *copy, struct fault *f)
 	struct defaults d = { .now_ms = copy->recorded_ms };
 	if (!is_about_household(copy))
 		return 0;
-	if (hide_time(b, &(struct fields){ .count = 1, .at = &device }, copy, 0, &d, f) < 0)
+	if (hide_time(b, &(struct fields){ .count = 1, .at = &device }, copy, &d, f) < 0)
 		return -1;
 	copy->time_ms = d.time_ms;
 	copy->recorded_ms = d.recorded_ms;

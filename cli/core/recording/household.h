@@ -13,8 +13,7 @@ bool household_may(const struct fields *l);
 /* What the device is called here; NULL: the event is about none. */
 const char *household_device(const struct fields *l);
 /* Looks at the event as it was tried, behind those that wait, and sets in d what it is to say
- * instead. Sends those that wait, if one is about the same device. Returns 1; 0: it is about no
- * household, and stays; -1: what waits was refused. */
+ * instead. Returns 1; 0: it is about no household, and stays; or -1. */
 int household_hide(struct batch *b, const struct fields *l, struct span tried, struct defaults *d,
 		   struct fault *f);
 

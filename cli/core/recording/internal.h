@@ -6,15 +6,13 @@
 #include "cli/core/recording/event_set.h"
 #include "cli/core/recording/recording.h"
 
-/* A larger batch reads no history for arrivals and work, which keeps bulk recording fast. Its
- * disputes appear in trac status. A strict batch always checks its arrivals. */
-#define ALL_CHECKED_MAX 100
-
 struct queued_event {
 	size_t end;    /* its end in the bytes of the queue */
 	unsigned line; /* its position in the input, or 0 */
 	uint8_t given; /* the field of AppendRequest */
 	bool has_agreement;
+	bool continues, knows_old_disk; /* see struct event_annex */
+	unsigned private_data;          /* its number in the queue, from 1, or 0 if it has none */
 	const struct kind *kind;
 	Trac__Event *opened;   /* during batch_admit(), if the event needs a history */
 	bool is_retry;         /* An earlier event has its id. */
@@ -32,9 +30,11 @@ struct batch_queue {
 	struct queued_event event[BATCH_EVENTS];
 	uint8_t id[BATCH_EVENTS][EVENT_ID_SIZE];
 	struct made_id made[BATCH_EVENTS]; /* the hashes of the ids that tracd has yet to derive */
+	struct buffer private_data;        /* an array of struct private_data */
 	struct event_set events;           /* In a dry run, it keeps all events that were sent. */
-	size_t tried_bytes;                /* its size before the waiting events were added */
 	uint32_t first_unsent;             /* the number of the first waiting event in that set */
+	uint32_t tried;                    /* its value when the request was admitted */
+	unsigned identified;               /* This many waiting events have their final ids. */
 	uint64_t size_before;              /* the size of the log when the batch was opened */
 	unsigned texts_before;             /* the number of private texts at that time */
 	struct private_db *private_db;     /* It stays open, because opening it is slow. */
@@ -59,6 +59,30 @@ Trac__Corrected *batch_correction(const struct batch *b, unsigned position);
 bool batch_corrects(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
 /* The same for a correction without a replacement. */
 bool batch_withdraws(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
+
+/* Returns the position of the first event of the action to which a waiting event belongs. */
+unsigned batch_action_start(const struct batch *b, unsigned position);
+/* Returns the private data of a waiting event, or NULL. */
+const struct private_data *batch_private_data(const struct batch *b, unsigned position);
+
+/* --- waiting.c --- */
+
+/* Writes the ids that tracd derives into the waiting events. */
+int waiting_derive_ids(struct batch *b, struct fault *f);
+/* Adds the first `count` waiting events to the queue's set, unless it has them. */
+int waiting_index(struct batch *b, unsigned count, struct fault *f);
+/* Removes the waiting events from that set, because some have changed or gone. */
+void waiting_unindex(struct batch *b);
+/* Notes that the waiting events are about to be sent. Only a dry run keeps them in the set. */
+void waiting_settle(struct batch *b);
+/* Computes the history to which an identifier leads, once the waiting events are recorded. */
+int waiting_look_up(struct batch *b, const char *device, struct history *h, struct fault *f);
+
+/* --- append_request.c --- */
+
+/* Sends the waiting events once, after `resent` events of a dry run. Returns the reply, or NULL. */
+Trac__Reply *append_request_send(struct batch *b, const ProtobufCBinaryData *earlier,
+				 unsigned resent, struct fault *f);
 
 /* --- admit.c --- */
 
@@ -166,12 +190,10 @@ void warnings_add_obligations(struct warnings *w, unsigned broken);
 
 /* --- typed_numbers.c --- */
 
-/* Returns true if the batch has the option checks_numbers, and is still small. */
-bool numbers_are_checked(const struct batch *b);
 /* Warns if a number of an opened event belongs to another device. `input` is that event in `h`. */
 void numbers_check_owners(const struct batch *b, struct queued_event *one, const struct history *h,
 			  const struct life_input *input);
-/* Warns of work on a device that never arrived, and looks for a similar number. Call it last. */
+/* Warns of work on a device that has not arrived, and looks for a similar number. Call it last. */
 void numbers_check_arrival(struct batch *b, struct queued_event *one);
 
 /* --- made_id.c and given_id.c --- */

@@ -24,13 +24,36 @@ const struct made_id *batch_made_id(const struct batch *b, unsigned position)
 	return &b->queue->made[position];
 }
 
+const struct private_data *batch_private_data(const struct batch *b, unsigned position)
+{
+	const unsigned number = b->queue->event[position].private_data;
+	return number ? (const struct private_data *)b->queue->private_data.data + number - 1
+		      : NULL;
+}
+
+unsigned batch_action_start(const struct batch *b, unsigned position)
+{
+	while (position && b->queue->event[position].continues)
+		position--;
+	return position;
+}
+
 void batch_truncate(struct batch *b, unsigned count)
 {
+	struct batch_queue *q = b->queue;
 	b->count = count;
-	if (count)
-		b->queue->bytes.used = batch_offset(b, count);
-	else if (b->queue)
-		buffer_reset(&b->queue->bytes);
+	if (!q)
+		return;
+	q->identified = q->identified < count ? q->identified : count;
+	if (q->first_unsent + count < q->events.unsent_count)
+		waiting_unindex(b);
+	if (count) {
+		q->bytes.used = batch_offset(b, count);
+		return;
+	}
+	buffer_reset(&q->bytes);
+	buffer_reset(&q->private_data);
+	waiting_settle(b);
 }
 
 unsigned batch_find(const struct batch *b, const uint8_t id[EVENT_ID_SIZE])

@@ -16,6 +16,9 @@
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/device/device.h"
+#include "store/private/notes.h"
+#include "store/private/placements.h"
+#include "store/private/requests.h"
 
 /* --- warnings --- */
 
@@ -125,14 +128,13 @@ void warnings_write_codes(const struct warnings *w, struct buffer *out);
 struct batch_options {
 	bool is_strict;  /* A new event with a warning is refused. */
 	bool is_dry_run; /* tracd answers as usual, but stores nothing. */
-	bool is_atomic;  /* If one waiting event is refused here, none is sent. */
+	bool is_atomic;  /* The waiting events are one action: all are recorded, or none. */
 	/* The codes that a person has confirmed, or NULL. Those warnings are not reported. In an
 	 * atomic batch, an event with another one that needs confirmation is refused. */
 	const char *confirmed;
 	/* The events were typed, and no form has checked their numbers. Of the warnings that this
 	 * option adds, a strict batch refuses only a number that belongs to another device. */
 	bool checks_numbers;
-	bool knows_old_disk;   /* The user has stated which disk came out, or that none did. */
 	bool reports_warnings; /* The observer is told of warnings. */
 	bool reports_names;    /* The observer is told of names that are replaced with codes. */
 	bool finds_effects;    /* The events are an edit or an undo: see result.effects. */
@@ -156,6 +158,23 @@ struct batch_listener {
 	/* Called last before events are sent, when all have their ids. */
 	void (*stage)(void *owner);
 	void *owner;
+};
+
+/* What stays at the workshop of one event. tracd stores it together with the event, if that is
+ * new. An empty text means that there is nothing to store. */
+struct private_data {
+	struct placement placement;
+	struct {
+		char device[TEXT_MAX + 1], day[sizeof "2027-01-15"], text[NOTE_TEXT_MAX + 1];
+	} note;
+	char household_commune[TEXT_MAX + 1];
+};
+
+/* What an action states about one of its events, beside the fields. */
+struct event_annex {
+	bool continues;      /* The event before it belongs to the same action. */
+	bool knows_old_disk; /* The user has stated which disk came out, or that none did. */
+	const struct private_data *private_data; /* may be NULL */
 };
 
 struct batch_result {
@@ -193,6 +212,8 @@ struct batch {
 	struct batch_options options; /* The caller sets these two after opening the batch. */
 	struct batch_listener listener;
 	struct batch_result result;
+	struct event_annex
+		annex; /* It applies to the next event that is added, and is then reset. */
 	unsigned count;                     /* the events that wait to be sent */
 	char action[2 * EVENT_ID_SIZE + 1]; /* the id of its import in the history, or "" */
 	struct batch_queue *queue;          /* private */
@@ -219,15 +240,23 @@ int batch_add(struct batch *b, const struct fields *l, const struct defaults *d,
 	      struct fault *f);
 /* Validates a complete event, and adds it. */
 int batch_add_event(struct batch *b, const Trac__Event *e, struct fault *f);
-/* Sends the waiting events. An error names a line; the events before it are recorded. */
+/* Sends the waiting events unless that many more fit, so that no action is split. */
+int batch_reserve(struct batch *b, unsigned events, struct fault *f);
+/* Sends the waiting events. An error names a line; the actions before it are recorded. */
 int batch_send(struct batch *b, struct fault *f);
 
-/* Computes the history to which an identifier leads, with the events that a dry run has sent. */
-int batch_look_up(struct batch *b, const char *device, struct history *h, struct fault *f);
+/* Adds to the result of a lookup the events of that device that tracd does not have: those that
+ * wait, and those that a dry run has sent. They have no entry in the view. */
+int batch_extend_view(struct batch *b, const char *device, struct view *v, struct fault *f);
+/* Returns the last placement that waits for this normalised identifier, or NULL. */
+const struct placement *batch_find_placement(const struct batch *b, const char *device);
+/* Reads the request with that reference, even if the event that opens it still waits. Returns 1, 0
+ * if there is none, or -1. */
+int batch_find_request(struct batch *b, const char *need, struct request *out, struct fault *f);
 /* These return the bytes and the id of a waiting event. The ids of a batch are adjacent. */
 struct span batch_event(const struct batch *b, unsigned position);
 const uint8_t *batch_id(const struct batch *b, unsigned position);
-/* Removes a waiting event and the later ones of its line, and tells the listener why. */
+/* Removes a waiting event, its action and the later events of its line, and tells the listener why. */
 void batch_refuse(struct batch *b, unsigned at, const struct fault *why);
 /* Removes the waiting events from that position on. */
 void batch_truncate(struct batch *b, unsigned count);

@@ -69,16 +69,40 @@ static bool is_met(const struct batch *b, unsigned position, const char *need)
 	       && r.last.state == REQUEST_MET && is_rival(b, e, r.last.event, r.device);
 }
 
-static bool opens_request(const struct batch *b, unsigned position, const char *need)
+/* Returns true if one of the first `count` waiting events opens the request with that code, and
+ * stores its public. */
+static bool is_opened(const struct batch *b, unsigned count, const char *code, int *public)
 {
-	const struct kind *k = b->queue->event[position].kind;
+	char its[REQUEST_CODE_SIZE] = "";
 	struct fault ignored;
-	Trac__Event *e = k && k->tag == TRAC__EVENT__BODY_NEED_REQUESTED
-				 ? event_open(batch_event(b, position), &ignored)
-				 : NULL;
-	const bool opens = e && e->need_requested->need && !strcmp(e->need_requested->need, need);
-	unpack_free(e);
-	return opens;
+	for (unsigned i = 0; i < count && strcmp(its, code) != 0; i++) {
+		const struct kind *k = b->queue->event[i].kind;
+		if (!k || k->tag != TRAC__EVENT__BODY_NEED_REQUESTED)
+			continue;
+		Trac__Event *e = event_open(batch_event(b, i), &ignored);
+		if (e && e->need_requested->need) {
+			request_code(e->need_requested->need, its);
+			*public = (int)e->need_requested->public_;
+		}
+		unpack_free(e);
+	}
+	return !strcmp(its, code);
+}
+
+int batch_find_request(struct batch *b, const char *need, struct request *out, struct fault *f)
+{
+	char code[REQUEST_CODE_SIZE];
+	struct private_db *db = private_open(b->client.home, PRIVATE_READ, f);
+	request_code(need, code);
+	const int found = db ? requests_get(db, code, out, f) : -1;
+	private_close(db);
+	if (found)
+		return found;
+	*out = (struct request){ 0 };
+	if (!is_opened(b, b->count, code, &out->first.public))
+		return 0;
+	memcpy(out->code, code, sizeof code);
+	return 1;
 }
 
 static bool is_unknown(const struct batch *b, unsigned position, const char *need)
@@ -91,9 +115,7 @@ static bool is_unknown(const struct batch *b, unsigned position, const char *nee
 	if (!db || requests_get(db, code, &r, &ignored) != 0
 	    || requests_are_checked(db, home_is_standalone(b->client.home), &ignored) <= 0)
 		return false;
-	while (position > 0 && !opens_request(b, position - 1, need))
-		position--;
-	return position == 0;
+	return !is_opened(b, position, code, &r.first.public);
 }
 
 void requests_find_warnings(struct batch *b)

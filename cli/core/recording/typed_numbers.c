@@ -9,11 +9,6 @@
 /* A suggestion takes several requests, so a batch looks for only a few. */
 #define SUGGESTIONS_MAX 10
 
-bool numbers_are_checked(const struct batch *b)
-{
-	return b->options.checks_numbers && b->result.acknowledged + b->count <= ALL_CHECKED_MAX;
-}
-
 /* --- numbers of another device --- */
 
 static bool is_named_by(const struct life *l, const Trac__Event *e)
@@ -121,7 +116,7 @@ void numbers_check_owners(const struct batch *b, struct queued_event *one, const
 		disk = medium->serial ? medium->serial : medium->wwn;
 	const Trac__Identifier *tag = find_asset_tag(one->opened);
 	struct history before = { 0 };
-	if ((!disk && !tag) || !numbers_are_checked(b) || is_replacement(b, one->opened))
+	if ((!disk && !tag) || !b->options.checks_numbers || is_replacement(b, one->opened))
 		return;
 	/* A retry is judged without itself and its successors, like the first attempt. */
 	for (const struct life_input *other = h->input; other < h->input + h->count; other++) {
@@ -139,13 +134,14 @@ void numbers_check_owners(const struct batch *b, struct queued_event *one, const
 
 /* --- numbers that never arrived --- */
 
-/* An arrival with a later date, or further on in the batch, also confirms the number. */
-static bool has_arrived(struct batch *b, const char *number)
+/* An arrival with a later date also confirms the number, if it was entered before. */
+static bool has_arrived(struct batch *b, const struct queued_event *one, const char *number)
 {
 	struct history h;
 	struct fault ignored;
 	bool found = false;
-	event_set_fold(&b->queue->events, number, EVENT_SET_ALL, &h, &ignored);
+	event_set_fold(&b->queue->events, number,
+		       b->queue->first_unsent + (uint32_t)(one - b->queue->event), &h, &ignored);
 	for (const struct life *l = h.lives.life; l && l < h.lives.life + h.lives.count; l++)
 		found |= life_is_meant(l, number) && life_arrival(l, b->member);
 	history_clear(&h);
@@ -156,7 +152,7 @@ static bool suggest(struct batch *b, struct queued_event *one, char *number)
 {
 	struct fault ignored; /* The warning then has no suggestion. */
 	if (event_set_look_up(&b->queue->events, &b->client, &number, 1, false, &ignored) < 0
-	    || !has_arrived(b, number))
+	    || !has_arrived(b, one, number))
 		return false;
 	snprintf(one->similar, sizeof one->similar, "%s", number);
 	return true;
@@ -181,8 +177,8 @@ void numbers_check_arrival(struct batch *b, struct queued_event *one)
 	const bool is_work = kind_movement(one->kind) == MOVEMENT_WORK
 			     && !warnings_concern(one->kind) && one->opened->n_device;
 	const bool is_explained = text[WARNING_NOT_COUNTED] || text[WARNING_DISPUTED];
-	if (!numbers_are_checked(b) || !(is_work || text[WARNING_NEVER_RECEIVED]) || is_explained
-	    || has_arrived(b, number))
+	if (!b->options.checks_numbers || !(is_work || text[WARNING_NEVER_RECEIVED]) || is_explained
+	    || has_arrived(b, one, number))
 		return;
 	if (is_work) {
 		text[WARNING_NOT_ARRIVED] = N_("has not arrived here");

@@ -12,8 +12,7 @@
 /* Further promised devices are looked up. */
 #define LISTED_MAX 5000
 
-/* Returns the id of the reservation, or of the hand-over to a partner, that is still in force. */
-static const uint8_t *find_promise(const struct life *l)
+const struct life_input *request_find_promise(const struct life *l)
 {
 	const uint64_t kinds = EVENT_KIND(RESERVED) | EVENT_KIND(MADE_AVAILABLE)
 			       | EVENT_KIND(TRANSFER_SENT);
@@ -22,8 +21,8 @@ static const uint8_t *find_promise(const struct life *l)
 	if (!e || e->id.len != EVENT_ID_SIZE || e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT)
 		return NULL;
 	if (e->body_case == TRAC__EVENT__BODY_RESERVED)
-		return e->reserved->cancelled || state_has_left(l->state) ? NULL : e->id.data;
-	return l->state == STATE_DISTRIBUTED ? e->id.data : NULL;
+		return e->reserved->cancelled || state_has_left(l->state) ? NULL : last->input;
+	return l->state == STATE_DISTRIBUTED ? last->input : NULL;
 }
 
 bool request_has_device(const struct request *r)
@@ -33,19 +32,20 @@ bool request_has_device(const struct request *r)
 
 static bool is_promised(const struct request *r, const struct life *l)
 {
-	const uint8_t *id = find_promise(l);
-	return request_has_device(r) && id && memcmp(id, r->last.event, EVENT_ID_SIZE) == 0;
+	const struct life_input *promise = request_find_promise(l);
+	return request_has_device(r) && promise
+	       && memcmp(promise->event->id.data, r->last.event, EVENT_ID_SIZE) == 0;
 }
 
 int request_find_for_device(const char *home, const struct life *life, struct request *out,
 			    struct fault *f)
 {
-	const uint8_t *id = find_promise(life);
+	const struct life_input *promise = request_find_promise(life);
 	*out = (struct request){ 0 };
-	if (!id)
+	if (!promise)
 		return 0;
 	struct private_db *db = private_open(home, PRIVATE_READ, f);
-	const int found = db ? requests_of_event(db, id, out, f) : -1;
+	const int found = db ? requests_of_event(db, promise->event->id.data, out, f) : -1;
 	private_close(db);
 	if (found > 0 && is_promised(out, life))
 		return 1;

@@ -52,6 +52,8 @@ int request_check_text(const char *field, const char *text, struct fault *f);
 
 /* Returns true if a device is reserved for the request, or is with its partner. */
 bool request_has_device(const struct request *r);
+/* Returns the reservation, or the hand-over, that is still in force, or NULL. `l` may be NULL. */
+const struct life_input *request_find_promise(const struct life *l);
 /* Finds the request that is waiting for this device. Returns 1, 0 if there is none (*out is
  * zeroed), or -1. `life` may be NULL. */
 int request_find_for_device(const char *home, const struct life *life, struct request *out,

@@ -1,42 +1,14 @@
-/* Sends what waits in a dialogue, and reads what waited in files of earlier versions, below the
- * folder for what programs of a person remember. */
+/* Reads what waited in files of earlier versions, below the folder for what programs of a person
+ * remember. */
 #include "cli/core/unsent/unsent.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 
 #define KEPT_BYTES_MAX (TALK_PENDING_MAX * ENTRY_SIZE_MAX)
-
-int scan_send(const struct unsent_events *events, const char *commune, struct batch *b,
-	      const char *home, struct activity_commit *act, unsigned *sent, struct fault *f)
-{
-	struct defaults d = { .commune = commune, .now_ms = clock_now_ms() };
-	int rc = 0;
-	if (b->client.fd < 0) {
-		const struct batch_options options = b->options;
-		batch_close(b);
-		rc = batch_open(b, home, f);
-		b->options = options;
-	}
-	if (act)
-		activity_commit_begin(act, b);
-	const uint64_t before = b->result.recorded + b->result.known_before + b->result.repeated;
-	/* The time of recording preserves the order of events with one date. */
-	for (unsigned i = 0; rc == 0 && i < events->count; i++, d.now_ms++)
-		rc = batch_add(b, &events->event[i], &d, i + 1, f);
-	if (rc == 0)
-		rc = batch_send(b, f);
-	if (act)
-		activity_commit_end(act);
-	*sent = (unsigned)(b->result.recorded + b->result.known_before + b->result.repeated
-			   - before);
-	batch_truncate(b, 0);
-	return rc;
-}
 
 /* The file has a line NAME=VALUE for each field, and an empty one after each event. */
 static unsigned read_file(const char *path, struct fields out[TALK_PENDING_MAX])

@@ -8,7 +8,6 @@
 
 #include <limits.h>
 
-#include "cli/core/activity/activity.h"
 #include "cli/core/forms/forms.h"
 
 /* Unsaved scans, lost on power failure. */
@@ -25,13 +24,5 @@ unsigned scan_kept_read(const char *by, const char *home, struct fields out[TALK
 void scan_kept_clear(struct fields *event, unsigned count);
 /* How many events are left in all files about that home. */
 unsigned scan_kept_count(const char *by, const char *home);
-
-/*
- * Sends the pending events; *sent: how many of them are on disk, for talk_sent(), which is due also
- * after a failure. Each has a fixed id, so sending it twice records it once. Opens b again if its
- * connection is closed. act: the action that the events belong to, or NULL.
- */
-int scan_send(const struct unsent_events *events, const char *commune, struct batch *b,
-	      const char *home, struct activity_commit *act, unsigned *sent, struct fault *f);
 
 #endif

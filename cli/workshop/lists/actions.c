@@ -142,7 +142,7 @@ int actions_add_row(struct list_plan *plan, const struct fields *fields, const s
 	const struct lists_request *q = plan->request;
 	struct row row = { plan, made, *d };
 	const struct action_sink sink = { plan->batch, q->is_dry_run ? NULL : add_event, &row,
-					  true };
+					  .is_id_final = true, .may_wait = true };
 	row.defaults.needs_details = false;
 	if (check_ignored_cells(&plan->list, fields, f) < 0
 	    || made_id_ask(&plan->batch->client, made, row.defaults.id, f) < 0)

@@ -284,7 +284,8 @@ static void look(struct list_plan *i, const struct fields *l, bool by_tag, struc
 	if (!name || fields_value(l, "id") || !needs_lookup(i, name))
 		return;
 	i->known.asked++;
-	known_look_fields(&i->batch->client, l, name, v, &ignored);
+	if (known_look_fields(&i->batch->client, l, name, v, &ignored) == 0)
+		batch_extend_view(i->batch, name, v, &ignored);
 }
 
 static int correct(struct list_plan *i, const uint8_t wrong[EVENT_ID_SIZE],

@@ -114,7 +114,7 @@ int register_flush(struct register_import *r, struct fault *f)
 {
 	if (batch_send(r->batch, f) < 0
 	    || (r->copies.corrected.used
-		&& copies_correct_placements(r->home, &r->copies.corrected, f) < 0))
+		&& requests_follow_names(r->home, &r->copies.corrected, f) < 0))
 		return -1;
 	buffer_reset(&r->copies.corrected);
 	if (!r->cells.unsaved.used)

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/actions/actions.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/progress.h"
@@ -171,9 +172,9 @@ static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 	    && !recording_is_complete(i->commune, l)
 	    && (i->request->is_dry_run ? i->request->connect(i->request->context, f) == 0
 				       : b->client.fd >= 0)) {
-		if (batch_send(b, f) < 0)
+		if (batch_reserve(b, 2 * PLANNED_COUNT, f) < 0)
 			return -1;
-		waiting = 0;
+		waiting = b->count;
 		actions_mark_result(&i->list, l);
 		rc = actions_add_row(i, l, &d, &id, &why);
 	}
