@@ -171,7 +171,7 @@ int correction_is_undone(struct batch *b, const uint8_t id[EVENT_ID_SIZE], struc
 	const bool is_undone = v.correction != NULL;
 	history_clear(&v.history);
 	if (!b->options.is_dry_run)
-		event_set_reset(&b->queue->events);
+		event_set_clear(&b->queue->events);
 	/* A tracd of version 0.3.0 cannot find an event by its id, so the event counts as valid. */
 	if (rc < 0 && f->code == FAULT_PROTOCOL)
 		return 0;

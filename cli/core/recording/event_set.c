@@ -58,14 +58,6 @@ void event_set_clear(struct event_set *s)
 	*s = (struct event_set){ 0 };
 }
 
-void event_set_reset(struct event_set *s)
-{
-	const struct fields authors = s->authors;
-	s->authors = (struct fields){ 0 };
-	event_set_clear(s);
-	s->authors = authors;
-}
-
 /* --- adding --- */
 
 /* An event leads to the others of its identifiers, and to its corrections. */
@@ -372,19 +364,26 @@ static int send_lookup(struct lookup *l)
 	return rc;
 }
 
+/* Unsent events may link the identifier to others, of which tracd knows nothing yet. */
+static void add_linked(struct lookup *l, const char *identifier)
+{
+	struct history h;
+	l->rc = event_set_collect(l->set, identifier, EVENT_SET_ALL, &h, l->fault);
+	add_question(l, identifier);
+	for (unsigned k = 0; k < h.count; k++) {
+		if (h.input[k].index >= INDEX_PENDING)
+			event_idents(h.input[k].event, add_value, l);
+	}
+	history_clear(&h);
+}
+
 int event_set_look_up(struct event_set *s, struct client *c, char *const *identifier,
 		      unsigned count, bool asks_hubs, struct fault *f)
 {
 	struct lookup l = { .set = s, .client = c, .asks_hubs = asks_hubs, .fault = f };
 	for (unsigned i = 0; l.rc == 0 && i < count; i++) {
-		struct history h;
-		l.rc = event_set_collect(s, identifier[i], EVENT_SET_ALL, &h, f);
-		add_question(&l, identifier[i]);
-		for (unsigned k = 0; k < h.count; k++) {
-			if (h.input[k].index >= INDEX_PENDING)
-				event_idents(h.input[k].event, add_value, &l);
-		}
-		history_clear(&h);
+		if (i == 0 || strcmp(identifier[i], identifier[i - 1]) != 0)
+			add_linked(&l, identifier[i]);
 		const bool is_full = l.values.count + LOOKUP_IDENTIFIERS_MAX > LOOKUP_LIST_MAX;
 		if (l.rc == 0 && l.values.count && (is_full || i + 1 == count))
 			l.rc = send_lookup(&l);

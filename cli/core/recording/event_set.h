@@ -28,8 +28,6 @@ struct event_set {
 };
 
 void event_set_clear(struct event_set *s);
-/* Empties the set, but keeps the names to which earlier histories point. */
-void event_set_reset(struct event_set *s);
 /* Adds an event that `member` is about to record. Its index is INDEX_PENDING plus its number,
  * which is s->unsent_count. */
 int event_set_add_unsent(struct event_set *s, struct span event, const char *member,

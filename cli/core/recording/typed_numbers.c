@@ -116,6 +116,9 @@ void numbers_check_owners(const struct batch *b, struct queued_event *one, const
 		disk = medium->serial ? medium->serial : medium->wwn;
 	const Trac__Identifier *tag = find_asset_tag(one->opened);
 	struct history before = { 0 };
+	/* A disk can be foreign only if its number leads to a device, or to a second history. */
+	if (disk && h->lives.count < 2 && !life_meant(&h->lives, disk))
+		disk = NULL;
 	if ((!disk && !tag) || !b->options.checks_numbers || is_replacement(b, one->opened))
 		return;
 	/* A retry is judged without itself and its successors, like the first attempt. */

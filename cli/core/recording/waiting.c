@@ -38,7 +38,7 @@ void waiting_unindex(struct batch *b)
 void waiting_settle(struct batch *b)
 {
 	if (!b->options.is_dry_run)
-		event_set_reset(&b->queue->events);
+		event_set_clear(&b->queue->events);
 	b->queue->first_unsent = b->queue->events.unsent_count;
 }
 
