@@ -13,35 +13,10 @@
 
 /* Keeps the requests in the private database (store/private/requests.h) in step with the events. */
 
-/* Returns the request that the event names, or NULL. */
-static const char *read_step(const Trac__Event *e, struct request_step *out)
-{
-	*out = (struct request_step){ .time_ms = e->time_ms, .zone_minutes = event_zone(e) };
-	if (e->id.len != EVENT_ID_SIZE)
-		return NULL;
-	memcpy(out->event, e->id.data, EVENT_ID_SIZE);
-	if (e->body_case == TRAC__EVENT__BODY_NEED_REQUESTED) {
-		out->device_type = (int)e->need_requested->device_type;
-		out->public = (int)e->need_requested->public_;
-		out->is_urgent = e->need_requested->urgent;
-		return e->need_requested->need;
-	}
-	if (e->body_case == TRAC__EVENT__BODY_RESERVED) {
-		out->state = e->reserved->cancelled ? REQUEST_WAITING : REQUEST_RESERVED;
-		return e->reserved->need;
-	}
-	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
-		return NULL;
-	out->state = e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY
-			     ? REQUEST_WITH_PARTNER
-			     : REQUEST_MET;
-	return e->made_available->need;
-}
-
 bool requests_are_concerned(const Trac__Event *typed)
 {
 	struct request_step step;
-	return read_step(typed, &step) != NULL;
+	return request_read_step(typed, &step) != NULL;
 }
 
 /* Version 1.0.0 stored no steps, so its requests are known only by their events. Returns 1 if the
@@ -87,7 +62,7 @@ int requests_follow(struct privatedb *self, struct private_db *db, const Trac__E
 	char code[REQUEST_CODE_SIZE];
 	struct request_step step;
 	struct request known;
-	const char *need = read_step(typed, &step);
+	const char *need = request_read_step(typed, &step);
 	if (!need)
 		return 0;
 	request_code(need, code);
@@ -107,7 +82,7 @@ int requests_forget_household(struct private_db *db, const Trac__Event *typed, s
 {
 	char code[REQUEST_CODE_SIZE];
 	struct request_step step;
-	const char *need = read_step(typed, &step);
+	const char *need = request_read_step(typed, &step);
 	if (step.state != REQUEST_MET && !step.device_type)
 		return 0;
 	int rc = requests_set_commune(db, step.event, "", f);

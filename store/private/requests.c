@@ -44,6 +44,30 @@ static const char *const topics[REQUEST_TEXTS] = {
 	[REQUEST_NOTE] = REQUEST_TOPIC "note",
 };
 
+const char *request_read_step(const Trac__Event *e, struct request_step *out)
+{
+	*out = (struct request_step){ .time_ms = e->time_ms, .zone_minutes = event_zone(e) };
+	if (e->id.len != EVENT_ID_SIZE)
+		return NULL;
+	memcpy(out->event, e->id.data, EVENT_ID_SIZE);
+	if (e->body_case == TRAC__EVENT__BODY_NEED_REQUESTED) {
+		out->device_type = (int)e->need_requested->device_type;
+		out->public = (int)e->need_requested->public_;
+		out->is_urgent = e->need_requested->urgent;
+		return e->need_requested->need;
+	}
+	if (e->body_case == TRAC__EVENT__BODY_RESERVED) {
+		out->state = e->reserved->cancelled ? REQUEST_WAITING : REQUEST_RESERVED;
+		return e->reserved->need;
+	}
+	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
+		return NULL;
+	out->state = e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY
+			     ? REQUEST_WITH_PARTNER
+			     : REQUEST_MET;
+	return e->made_available->need;
+}
+
 void request_code(const char *need, char out[REQUEST_CODE_SIZE])
 {
 	const size_t size = strlen(need);

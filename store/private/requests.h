@@ -10,6 +10,8 @@
 #define TRAC_PRIVATE_REQUESTS_H
 
 #include "proto/base/limits.h"
+#include "proto/calendar/commune.h"
+#include "proto/event/event.h"
 #include "store/private/db.h"
 
 #define REQUEST_CODE_SIZE sizeof "n-0123456789abcdef"
@@ -63,6 +65,8 @@ struct requests {
 	struct request *at;
 };
 
+/* Reads the step that an event adds. Returns the request that it names, or NULL. */
+const char *request_read_step(const Trac__Event *e, struct request_step *out);
 /* Writes the code for the field `need` of an event: the text itself if it is a code, or a hash. */
 void request_code(const char *need, char out[REQUEST_CODE_SIZE]);
 

@@ -90,22 +90,27 @@ static int pick(const struct selection *a, const char *code, bool is_repeated, s
 	return fault_set(f, FAULT_INPUT, "this request is closed. Choose another request");
 }
 
-/* tracd adds a step to a request only when it records the event, so a promise that still waits is
- * read from that event. */
+/* Finds the request that awaits the device. An event that waits in the batch may have promised the
+ * device, or another one in its place. */
 static int find_request(const struct selection *a, const struct form *s, struct request *out,
 			struct fault *f)
 {
 	const struct life_input *promise = request_find_promise(form_life(s));
-	if (!promise || promise->index < INDEX_PENDING)
-		return request_find_for_device(a->context.home, form_life(s), out, f);
-	const Trac__Event *e = promise->event;
-	const char *need = NULL;
-	*out = (struct request){ 0 };
-	if (e->body_case == TRAC__EVENT__BODY_RESERVED)
-		need = e->reserved->need;
-	else if (e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
-		need = e->made_available->need;
-	return need ? batch_find_request(a->context.batch, need, out, f) : 0;
+	struct request_step step;
+	struct request recorded;
+	if (request_find_for_device(a->context.home, form_life(s), &recorded, f) < 0)
+		return -1;
+	*out = recorded;
+	if (!promise || !a->context.batch)
+		return 0;
+	const char *need = promise->index < INDEX_PENDING
+				   ? recorded.code
+				   : request_read_step(promise->event, &step);
+	if (need && *need && batch_find_request(a->context.batch, need, out, f) < 0)
+		return -1;
+	if (!request_is_promised(out, form_life(s)))
+		*out = (struct request){ 0 };
+	return 0;
 }
 
 int action_complete_request(const struct selection *a, unsigned device,

@@ -69,6 +69,7 @@ static int open_batch(struct batch *b, const char *home, bool repeats, struct fa
 	b->queue->effects = json_array();
 	buffer_init(&b->queue->bytes, BATCH_BYTES + ENTRY_SIZE_MAX + 1024);
 	buffer_init(&b->queue->private_data, SIZE_MAX / 2);
+	buffer_init(&b->queue->busy_devices, SIZE_MAX / 2);
 	if (client_open(&b->client, home, f) < 0)
 		return -1;
 	b->client.repeats = repeats;
@@ -103,6 +104,7 @@ void batch_close(struct batch *b)
 	people_close(&b->people);
 	buffer_clear(&q->bytes);
 	buffer_clear(&q->private_data);
+	buffer_clear(&q->busy_devices);
 	private_close(q->private_db);
 	event_set_clear(&q->events);
 	fields_clear(&q->cited);
@@ -431,6 +433,7 @@ static int make_event(struct batch *b, const struct fields *l, const struct defa
 	const size_t start = batch_offset(b, b->count);
 	struct defaults own = *d;
 	own.coder = NULL;
+	own.now_ms = household_next_ms(b, l, d->now_ms);
 	own.needs_details |= b->options.is_strict;
 	if (fields_event(l, &own, &b->queue->bytes, b->queue->id[b->count], f) < 0)
 		return -1;
@@ -530,6 +533,8 @@ static int add(struct batch *b, const struct fields *l, const struct defaults *d
 		.has_agreement = fields_value(l, "agreement") != NULL,
 		.kind = kind_by_name(fields_value(l, "kind")),
 	};
+	if (fields_value(l, "need"))
+		request_code(fields_value(l, "need"), event.request);
 	return append(b, &event, f);
 }
 

@@ -42,14 +42,17 @@ int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
 	const Trac__MadeAvailable *b = last ? last->input->event->made_available : &unknown;
 	char here[4];
 	commune_department(l->line[l->line_count - 1].input->event->commune, here);
-	/* What a workshop keeps private about a household is not copied. */
+	/* What a workshop keeps private about a household is not copied. An event that still waits
+	 * has these details, because tracd has yet to remove them. */
+	const Trac__MadeAvailable *logged = last && last->input->index < INDEX_PENDING ? b
+										       : &unknown;
 	const int type = b->recipient_type ? b->recipient_type : TRAC__RECIPIENT_TYPE__FINAL_USER;
-	const int public = b->public_ ? b->public_ : TRAC__PUBLIC__PUBLIC_NOT_KNOWN;
+	const int public = logged->public_ ? logged->public_ : TRAC__PUBLIC__PUBLIC_NOT_KNOWN;
 	const char *const value[REQUIRED] = {
 		word_of(&trac__mode__descriptor, b->mode, false),
 		word_of(&trac__recipient_type__descriptor, type, false),
 		word_of(&trac__public__descriptor, public, false),
-		b->department ? b->department : here,
+		logged->department ? logged->department : here,
 	};
 	for (unsigned i = 0; i < REQUIRED; i++) {
 		if (value[i] && *value[i] && !fields_value(event, required[i])

@@ -2,6 +2,7 @@
 #include "cli/core/recording/household.h"
 
 #include <string.h>
+#include <unistd.h>
 
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/internal.h"
@@ -123,12 +124,40 @@ static int hide_time(struct batch *b, const struct fields *l, const Trac__Event 
 	const char *imei = fields_value(l, "imei");
 	if (!is_day && imei && imei != device)
 		d->time_ms = last_ms(b, imei, d->time_ms, ms) + 1;
-	/* The next event may have the same millisecond, and must not precede this one. */
-	if (ms == d->now_ms && d->time_ms > ms)
-		d->time_ms = ms;
 	/* who records it on the day itself says when it was */
 	d->recorded_ms = d->now_ms - day < DAY_MS ? d->time_ms : d->now_ms;
 	return 1;
+}
+
+/* A history places an event with a hidden time 3 ms after the one before it (day_order.c). The next
+ * event of that device must be later, although a batch may build it within the same millisecond. */
+#define HIDDEN_GAP_MS 4
+#define RECENT_MS 1000
+
+struct busy_device {
+	uint64_t hash;
+	int64_t until_ms;
+};
+
+int64_t household_next_ms(struct batch *b, const struct fields *l, int64_t now_ms)
+{
+	struct buffer *all = &b->queue->busy_devices;
+	struct busy_device *one = (struct busy_device *)all->data;
+	const char *device = all->used ? household_device(l) : NULL;
+	int64_t ms = now_ms;
+	size_t kept = 0;
+	if (!device)
+		return ms;
+	for (size_t i = 0; i < all->used / sizeof *one; i++) {
+		if (one[i].until_ms > ms && one[i].hash == hash_text(device))
+			ms = one[i].until_ms;
+		if (one[i].until_ms > now_ms)
+			one[kept++] = one[i];
+	}
+	all->used = kept * sizeof *one;
+	if (ms > now_ms)
+		usleep(HIDDEN_GAP_MS * 1000);
+	return ms;
 }
 
 int household_hide(struct batch *b, const struct fields *l, struct span tried, struct defaults *d,
@@ -138,6 +167,11 @@ int household_hide(struct batch *b, const struct fields *l, struct span tried, s
 	Trac__Event *e = event_open(tried, &ignored);
 	const int rc = e && is_about_household(e) ? hide_time(b, l, e, d, f) : 0;
 	unpack_free(e);
+	if (rc > 0 && household_device(l) && d->now_ms - d->time_ms < RECENT_MS) {
+		const struct busy_device busy = { hash_text(household_device(l)),
+						  d->now_ms + HIDDEN_GAP_MS };
+		write_bytes(&b->queue->busy_devices, &busy, sizeof busy);
+	}
 	return rc;
 }
 

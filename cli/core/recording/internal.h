@@ -14,6 +14,7 @@ struct queued_event {
 	bool continues, knows_old_disk; /* see struct event_annex */
 	unsigned private_data;          /* its number in the queue, from 1, or 0 if it has none */
 	const struct kind *kind;
+	char request[REQUEST_CODE_SIZE]; /* the code of the request that it names, or "" */
 	Trac__Event *opened;   /* during batch_admit(), if the event needs a history */
 	bool is_retry;         /* An earlier event has its id. */
 	bool misses_indicator; /* The hand-over would count in I03 if the device were declared. */
@@ -44,6 +45,7 @@ struct batch_queue {
 	uint8_t id_secret[EVENT_ID_SIZE];
 	char agreement[TEXT_MAX + 1]; /* the last one that was added to the menus */
 	struct amounts amounts;
+	struct buffer busy_devices; /* see household_next_ms() */
 	unsigned sends, suggestions;
 };
 

@@ -250,8 +250,8 @@ int batch_send(struct batch *b, struct fault *f);
 int batch_extend_view(struct batch *b, const char *device, struct view *v, struct fault *f);
 /* Returns the last placement that waits for this normalised identifier, or NULL. */
 const struct placement *batch_find_placement(const struct batch *b, const char *device);
-/* Reads the request with that reference, even if the event that opens it still waits. Returns 1, 0
- * if there is none, or -1. */
+/* Reads the request with that reference, with the steps that the waiting events will add. Returns
+ * 1, 0 if there is none, or -1. */
 int batch_find_request(struct batch *b, const char *need, struct request *out, struct fault *f);
 /* These return the bytes and the id of a waiting event. The ids of a batch are adjacent. */
 struct span batch_event(const struct batch *b, unsigned position);

@@ -1,4 +1,5 @@
 /* One request for equipment is met by one device. */
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/core/home/home.h"
@@ -69,24 +70,25 @@ static bool is_met(const struct batch *b, unsigned position, const char *need)
 	       && r.last.state == REQUEST_MET && is_rival(b, e, r.last.event, r.device);
 }
 
-/* Returns true if one of the first `count` waiting events opens the request with that code, and
- * stores its public. */
-static bool is_opened(const struct batch *b, unsigned count, const char *code, int *public)
+static bool names_request(const struct queued_event *one, unsigned tag, const char *code)
 {
-	char its[REQUEST_CODE_SIZE] = "";
-	struct fault ignored;
-	for (unsigned i = 0; i < count && strcmp(its, code) != 0; i++) {
-		const struct kind *k = b->queue->event[i].kind;
-		if (!k || k->tag != TRAC__EVENT__BODY_NEED_REQUESTED)
-			continue;
-		Trac__Event *e = event_open(batch_event(b, i), &ignored);
-		if (e && e->need_requested->need) {
-			request_code(e->need_requested->need, its);
-			*public = (int)e->need_requested->public_;
-		}
-		unpack_free(e);
+	return one->kind && one->kind->tag == tag && !strcmp(one->request, code);
+}
+
+/* Does for a waiting event what tracd will do when it records that event. */
+static void add_step(const struct batch *b, unsigned position, const char *code, struct request *r)
+{
+	struct fault ignored; /* The event was checked when it was added. */
+	struct request_step step;
+	Trac__Event *e = event_open(batch_event(b, position), &ignored);
+	const bool has_step = e && request_read_step(e, &step);
+	unpack_free(e);
+	if (has_step && !*r->code && step.device_type) {
+		snprintf(r->code, sizeof r->code, "%s", code);
+		r->first = step;
 	}
-	return !strcmp(its, code);
+	if (has_step && *r->code)
+		r->last = step;
 }
 
 int batch_find_request(struct batch *b, const char *need, struct request *out, struct fault *f)
@@ -96,13 +98,15 @@ int batch_find_request(struct batch *b, const char *need, struct request *out, s
 	request_code(need, code);
 	const int found = db ? requests_get(db, code, out, f) : -1;
 	private_close(db);
-	if (found)
-		return found;
-	*out = (struct request){ 0 };
-	if (!is_opened(b, b->count, code, &out->first.public))
-		return 0;
-	memcpy(out->code, code, sizeof code);
-	return 1;
+	if (found < 0 || waiting_derive_ids(b, f) < 0)
+		return -1;
+	if (!found)
+		*out = (struct request){ 0 };
+	for (unsigned i = 0; i < b->count; i++) {
+		if (!strcmp(b->queue->event[i].request, code))
+			add_step(b, i, code, out);
+	}
+	return *out->code != '\0';
 }
 
 static bool is_unknown(const struct batch *b, unsigned position, const char *need)
@@ -115,7 +119,11 @@ static bool is_unknown(const struct batch *b, unsigned position, const char *nee
 	if (!db || requests_get(db, code, &r, &ignored) != 0
 	    || requests_are_checked(db, home_is_standalone(b->client.home), &ignored) <= 0)
 		return false;
-	return !is_opened(b, position, code, &r.first.public);
+	const struct queued_event *one = b->queue->event;
+	while (position > 0
+	       && !names_request(&one[position - 1], TRAC__EVENT__BODY_NEED_REQUESTED, code))
+		position--;
+	return position == 0;
 }
 
 void requests_find_warnings(struct batch *b)

@@ -30,7 +30,7 @@ bool request_has_device(const struct request *r)
 	return r->last.state == REQUEST_RESERVED || r->last.state == REQUEST_WITH_PARTNER;
 }
 
-static bool is_promised(const struct request *r, const struct life *l)
+bool request_is_promised(const struct request *r, const struct life *l)
 {
 	const struct life_input *promise = request_find_promise(l);
 	return request_has_device(r) && promise
@@ -47,7 +47,7 @@ int request_find_for_device(const char *home, const struct life *life, struct re
 	struct private_db *db = private_open(home, PRIVATE_READ, f);
 	const int found = db ? requests_of_event(db, promise->event->id.data, out, f) : -1;
 	private_close(db);
-	if (found > 0 && is_promised(out, life))
+	if (found > 0 && request_is_promised(out, life))
 		return 1;
 	*out = (struct request){ 0 };
 	return found < 0 ? -1 : 0;
@@ -101,7 +101,8 @@ static int verify_some(const char *home, const struct promised *p, struct reques
 				  .client = &c, .list = device, .count = asked, .is_local = true },
 			  f);
 	for (struct request *r = at; rc == 0 && r < at + count; r++) {
-		if (needs_lookup(p, r) && !is_promised(r, life_meant(&k.view.lives, r->device))) {
+		if (needs_lookup(p, r)
+		    && !request_is_promised(r, life_meant(&k.view.lives, r->device))) {
 			r->last = r->first;
 			r->device[0] = '\0';
 		}

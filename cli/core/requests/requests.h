@@ -54,6 +54,8 @@ int request_check_text(const char *field, const char *text, struct fault *f);
 bool request_has_device(const struct request *r);
 /* Returns the reservation, or the hand-over, that is still in force, or NULL. `l` may be NULL. */
 const struct life_input *request_find_promise(const struct life *l);
+/* Returns true if that promise is the last step of the request. */
+bool request_is_promised(const struct request *r, const struct life *l);
 /* Finds the request that is waiting for this device. Returns 1, 0 if there is none (*out is
  * zeroed), or -1. `life` may be NULL. */
 int request_find_for_device(const char *home, const struct life *life, struct request *out,
