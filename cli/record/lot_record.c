@@ -9,6 +9,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/record/record_confirm.h"
 #include "cli/record/typed_action.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/wrap.h"
@@ -31,6 +32,28 @@ static int add_event(void *batch, const struct fields *event, const uint8_t id[E
 	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
 	memcpy(d.id, id, sizeof d.id);
 	return batch_add(b, event, &d, 0, f);
+}
+
+static int apply(const struct lot_job *j, struct batch *b, struct fault *f)
+{
+	const struct action_sink sink = { b, add_event, b, .is_id_final = true };
+	return action_apply(&j->typed.plan, &sink, f);
+}
+
+static int confirm(const struct lot_job *j, struct fault *f)
+{
+	struct batch *trial = malloc(sizeof *trial);
+	int rc = batch_open(trial, j->c->home, f);
+	trial->options = j->batch.options;
+	trial->options.is_dry_run = true;
+	trial->options.reports_names = trial->options.reports_warnings = false;
+	if (rc == 0)
+		rc = apply(j, trial, f);
+	if (rc == 0)
+		rc = record_confirm(&j->typed, &trial->result, f);
+	batch_close(trial);
+	free(trial);
+	return rc;
 }
 
 /* Prints the events of the first device, which stand for those of the others. */
@@ -147,6 +170,7 @@ static int work(struct lot_job *j, const char *word, struct fault *f)
 									     && !j->c->json;
 	j->batch.options.is_strict = given(j->a, "strict");
 	j->batch.options.is_dry_run = dry;
+	j->batch.options.is_attended = record_is_attended(j->c, j->a);
 	if (action_select_lot(&j->typed.selection, &j->typed.statement, &j->batch, &j->lot, f) < 0)
 		return -1;
 	const unsigned members = j->typed.selection.count + j->lot.left_out;
@@ -160,11 +184,10 @@ static int work(struct lot_job *j, const char *word, struct fault *f)
 				  members),
 			safe(j->lot.name), members, j->lot.left_out);
 	int rc = typed_action_plan(&j->typed, f);
+	if (rc == 0 && j->batch.options.is_attended)
+		rc = confirm(j, f);
 	if (rc == 0)
-		rc = action_apply(&j->typed.plan,
-				  &(struct action_sink){ &j->batch, add_event, &j->batch,
-							 .is_id_final = true },
-				  f);
+		rc = apply(j, &j->batch, f);
 	if (rc == 0 && !j->c->json && !j->c->quiet)
 		say_understood(j);
 	if (rc < 0 && !j->batch.result.recorded)

@@ -20,6 +20,7 @@
 #include "cli/record/help.h"
 #include "cli/record/lot_record.h"
 #include "cli/record/record_complete.h"
+#include "cli/record/record_confirm.h"
 #include "cli/record/typed_action.h"
 #include "cli/render/brief.h"
 #include "cli/terminal/screen.h"
@@ -113,11 +114,13 @@ static int apply(const struct action_plan *plan, struct recording *recording, st
 							 .context = recording }, f);
 }
 
-/* Several events may need several requests, so they are first tried in a dry run. */
+/* A dry run comes first if a person can confirm a misfit, and if the action has several events,
+ * which may need several requests. */
 static int try_all(struct command *r, struct fault *f)
 {
 	struct recording_options options = r->recording.options;
-	if (options.is_dry_run || !action_is_compound(&r->typed.plan))
+	const bool is_attended = r->recording.batch.options.is_attended;
+	if (options.is_dry_run || !(is_attended || action_is_compound(&r->typed.plan)))
 		return 0;
 	struct recording *trial = calloc(1, sizeof *trial);
 	options.is_dry_run = true;
@@ -126,6 +129,8 @@ static int try_all(struct command *r, struct fault *f)
 		rc = apply(&r->typed.plan, trial, f);
 	if (rc < 0)
 		json_array_extend(r->recording.batch.result.warnings, trial->batch.result.warnings);
+	else if (is_attended)
+		rc = record_confirm(&r->typed, &trial->batch.result, f);
 	recording_close(trial);
 	free(trial);
 	return rc;
@@ -180,13 +185,20 @@ static int record_words(struct command *r, const char *word, const struct argume
 	unsigned device;
 	*t = (struct typed_action){ r->c, a, .batch = &r->recording.batch };
 	memcpy(t->id, r->id, sizeof t->id);
+	t->batch->options.is_attended = record_is_attended(r->c, a);
 	if (statement_read_words(&t->statement, word, a->operand, a->count, f) < 0
-	    || select_devices(t, f) < 0 || typed_action_plan(t, f) < 0 || try_all(r, f) < 0)
+	    || select_devices(t, f) < 0 || typed_action_plan(t, f) < 0)
+		return -1;
+	/* A literal event gets no question, and its device was not looked up. */
+	t->batch->options.is_attended &= t->statement.action || t->selection.device->is_open;
+	if (try_all(r, f) < 0)
 		return -1;
 	memcpy(r->id, t->plan.device->id, sizeof r->id);
 	find_alike(r);
 	if (apply(&t->plan, &r->recording, f) < 0)
 		return -1;
+	if (t->batch->options.reports_warnings && !t->batch->options.is_attended)
+		record_advise_unknown(t, t->batch->result.warnings, r->c->err);
 	if (!t->batch->options.is_dry_run || !r->recording.on_event)
 		return 0;
 	for (unsigned i = 0; action_event_at(&t->plan, i, &device, &which); i++)

@@ -30,6 +30,7 @@
 #define HEAP_MS (30 * 60 * INT64_C(1000))
 
 struct scan {
+	char repeat_id[2 * EVENT_ID_SIZE + 1]; /* the event that was just questioned as a repetition */
 	struct context *c;
 	struct talk talk;
 	struct batch batch;
@@ -237,6 +238,20 @@ static void take_back(struct scan *b)
 
 /* --- recording --- */
 
+/* A repetition is refused once, so that the next yes for the same event confirms it. */
+static void note_repetition(struct scan *b, const struct fields *event, const struct warnings *w)
+{
+	const char *id = w->text[WARNING_REPEATED] ? fields_value(event, "id") : NULL;
+	if (id)
+		snprintf(b->repeat_id, sizeof b->repeat_id, "%s", id);
+}
+
+static bool confirms_repetition(const struct scan *b, const struct fields *event)
+{
+	const char *id = fields_value(event, "id");
+	return id && !strcmp(id, b->repeat_id);
+}
+
 /* Opens the batch again if tracd has closed its connection. */
 static int reconnect(struct scan *b, struct fault *f)
 {
@@ -262,6 +277,9 @@ static int send_events(struct scan *b, struct activity_commit *act, unsigned *se
 	 * status. */
 	b->batch.options.reports_warnings = true;
 	b->batch.options.confirmed = act ? WARNINGS_OF_STATUS : NULL;
+	if (act && confirms_repetition(b, s->pending))
+		b->batch.options.confirmed = WARNINGS_OF_STATUS ",repeated";
+	b->batch.result.refused = (struct warnings){ 0 };
 	if (act)
 		activity_commit_begin(act, &b->batch);
 	if (rc == 0)
@@ -273,6 +291,7 @@ static int send_events(struct scan *b, struct activity_commit *act, unsigned *se
 	if (act)
 		activity_commit_end(act);
 	answered_clear(&events);
+	note_repetition(b, s->pending, &b->batch.result.refused);
 	*sent = (unsigned)(b->batch.result.acknowledged - before);
 	return rc;
 }
@@ -448,6 +467,8 @@ static void record_all(struct scan *b)
 		list[i] = b->all.device[i].typed;
 	fields_add(&answers, "commune", b->talk.form.commune, &f);
 	fields_add(&answers, ANSWER_PERSON, b->person, &f);
+	if (confirms_repetition(b, s->pending))
+		fields_add(&answers, ANSWER_CONFIRMED, warning_code(WARNING_REPEATED), &f);
 	for (unsigned i = 0; form_step_of(s->form.kind->name, i, &q); i++) {
 		snprintf(name, sizeof name, "%s.%s", s->form.kind->name, q.field);
 		/* place=A3 is an answer, too, which no question remembers */
@@ -476,6 +497,7 @@ static void record_all(struct scan *b)
 	if (rc < 0) {
 		write_format(&b->out, "%s", text_end(&a.notes));
 		form_append_fault(&f, &b->out);
+		note_repetition(b, s->pending, &a.unconfirmed);
 	} else {
 		say_recorded(b, a.count);
 		fields_clear(&b->heap);

@@ -155,14 +155,17 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 {
 	/* The mode is asked later, so the one with the most warnings is assumed. */
 	const Trac__MadeAvailable loan = { .mode = TRAC__MODE__LOAN };
-	const struct warnings w =
-		warnings_find(&s->form.known.status, s->form.member, s->form.kind, &loan);
+	struct warnings w = warnings_find(&s->form.known.status, s->form.member, s->form.kind, &loan);
+	/* The dialogue has already called an unknown device new. A pipe is warned afterwards. */
+	if (s->is_typed && form_life(&s->form) && !s->form.known.is_new)
+		warnings_add_misfit(&w, misfit_foresee(form_life(&s->form), s->form.member,
+						       s->form.kind));
 	for (enum warning i = 0; i < WARNING_COUNT; i++) {
 		if (w.text[i]
 		    && i != WARNING_NOT_WORKING) /* form_append_broken() names the defects. */
 			write_format(out, _("CAREFUL: %s.\n"), _(w.text[i]));
 	}
-	if (w.text[WARNING_ALREADY_GONE] == warning_still_lost)
+	if (w.text[WARNING_ALREADY_GONE] == warning_still_lost || w.text[WARNING_STILL_AWAY])
 		return kind_by_tag(TRAC__EVENT__BODY_RETURNED);
 	switch ((unsigned)warnings_first(&w)) {
 	case WARNING_ALREADY_HERE:

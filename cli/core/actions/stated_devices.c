@@ -120,12 +120,17 @@ static bool fits_series(const struct statement *s, const char *word)
 	return strpbrk(word, "0123456789");
 }
 
+/* The shape of a word decides only if nobody is asked about it: in an arrival, which expects a new
+ * device, and in a script, which keeps the refusals of released versions. */
 static int check_new_device(const struct statement *s, const struct form *form, const char *word,
-			    struct fault *f)
+			    bool is_attended, struct fault *f)
 {
 	const bool is_disk = s->kind->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED;
 	const bool arrives = is_disk || s->kind->tag == TRAC__EVENT__BODY_RECEIVED;
-	if (looks_like_value(word) || (s->devices.count > 1 && !(arrives && fits_series(s, word))))
+	const bool is_asked = is_attended && !form->known.is_loose
+			      && misfit_foresee(NULL, form->member, s->kind);
+	const bool is_stray = s->devices.count > 1 && !(arrives && fits_series(s, word));
+	if (!is_asked && (is_stray || looks_like_value(word)))
 		return fault_set(f, FAULT_USAGE,
 				 "\"%s\" is neither a known device nor FIELD=VALUE. If it is a new "
 				 "serial number, record it alone, with serial= before it",
@@ -183,7 +188,8 @@ int action_select_stated(struct selection *a, const struct statement *s, struct 
 		if (!s->devices.count || !form->known.is_new
 		    || (a->count == 1 && is_complete(s, form)))
 			continue;
-		if (check_new_device(s, form, s->devices.at[i].value, f) < 0)
+		if (check_new_device(s, form, s->devices.at[i].value, b->options.is_attended, f)
+		    < 0)
 			return -1;
 	}
 	return 0;

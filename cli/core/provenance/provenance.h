@@ -37,7 +37,7 @@ struct view {
 	struct lives lives;
 	struct parts parts;
 	struct history extension; /* the owner of the events that view_extend() has added */
-	bool *asked; /* for each device, whether the query names it */
+	bool *asked;              /* for each device, whether the query names it */
 	unsigned asked_count;
 	bool asks_all;       /* choose_texts() sets it if the query is not an identifier. */
 	char *const *listed; /* the devices of a list lookup; borrowed */

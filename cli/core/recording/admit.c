@@ -5,8 +5,8 @@
 static bool needs_history(const struct kind *k)
 {
 	return warnings_concern(k) || warnings_may_dispute(k)
-	       || k->tag == TRAC__EVENT__BODY_RETURNED || k->tag == TRAC__EVENT__BODY_CORRECTED
-	       || k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
+	       || kind_movement(k) == MOVEMENT_OUTSIDE || k->tag == TRAC__EVENT__BODY_CORRECTED
+	       || k->tag == TRAC__EVENT__BODY_COST_RECORDED;
 }
 
 /* Returns the number of events that need a history, or -1. */
@@ -28,15 +28,26 @@ static int open_events(struct batch *b, struct fault *f)
 	return count;
 }
 
-static int refuse_unconfirmed(const struct batch *b, const struct warnings *w, const char *device,
-			      struct fault *f)
+/* The dialogue of trac scan shows its warnings in advance, but cannot foresee a repetition. */
+static bool needs_confirmation(const struct batch *b, const struct queued_event *one,
+			       enum warning w)
 {
-	enum warning i = 0;
-	while (i < WARNING_REQUEST_MET && (!w->text[i] || batch_is_confirmed(b, i)))
-		i++;
-	if (i == WARNING_REQUEST_MET || !b->options.confirmed || !b->options.is_atomic)
-		return 0;
-	return fault_set(f, FAULT_INPUT, "the event for %s needs a confirmation", device);
+	if (!b->options.is_atomic)
+		return w == WARNING_REPEATED;
+	return w < WARNING_REQUEST_MET
+	       || (w == WARNING_NOT_ARRIVED && one->misfit == MISFIT_UNKNOWN);
+}
+
+static int refuse_unconfirmed(const struct batch *b, const struct queued_event *one,
+			      const char *device, struct fault *f)
+{
+	for (enum warning w = 0; b->options.confirmed && w < WARNING_COUNT; w++) {
+		if (one->warnings.text[w] && needs_confirmation(b, one, w)
+		    && !batch_is_confirmed(b, w))
+			return fault_set(f, FAULT_INPUT, "the event for %s needs a confirmation",
+					 device);
+	}
+	return 0;
 }
 
 static int refuse_warned(const struct batch *b, const struct queued_event *one, struct fault *f)
@@ -48,7 +59,7 @@ static int refuse_warned(const struct batch *b, const struct queued_event *one, 
 		return 0;
 	const char *key = event_lookup_key(one->opened), *device = key ? key : one->kind->name;
 	if (!b->options.is_strict)
-		return refuse_unconfirmed(b, &one->warnings, device, f);
+		return refuse_unconfirmed(b, one, device, f);
 	if (one->kind->tag == TRAC__EVENT__BODY_CORRECTED)
 		return fault_set(
 			f, FAULT_INPUT,

@@ -171,6 +171,8 @@ static int acknowledge(struct batch *b, const Trac__AppendReply *r, bool again)
 		}
 		if (is_new && b->queue->event[i].has_agreement)
 			remember_agreement(b, (unsigned)i);
+		b->queue->event[i].is_acknowledged = true;
+		b->queue->event[i].index = r->index[i];
 		fresh += is_new;
 		known += r->index[i] < b->queue->size_before;
 		if (b->listener.acknowledged)

@@ -236,6 +236,7 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 	*w = (struct warnings){ 0 };
 	if (input)
 		numbers_check_owners(b, &b->queue->event[s->position], &h, input);
+	misfit_check(b, s->position, &h.lives, input);
 	if (first && history_rewind(&h, input) < 0)
 		rc = fault_set(f, FAULT_IO, "no memory");
 	l = rc == 0 ? find_life(&h.lives, first) : NULL;
@@ -249,6 +250,9 @@ static int judge(struct batch *b, struct subject *s, uint32_t number, struct fau
 	/* Only an arrival from a donor begins a new cycle. */
 	if (event_reports_missing(e) || event_is_from_workshop(e))
 		w->text[WARNING_ALREADY_HERE] = NULL;
+	if (b->queue->event[s->position].misfit
+	    != MISFIT_UNKNOWN) /* See numbers_check_arrival(). */
+		warnings_add_misfit(w, b->queue->event[s->position].misfit);
 	if (leaves_again)
 		w->text[WARNING_LEAVES_AGAIN] =
 			N_("a later departure is already recorded: check the date");
@@ -421,17 +425,25 @@ void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 	for (enum warning i = 0; i < WARNING_COUNT; i++) {
 		if (!w->text[i])
 			continue;
-		if (b->options.reports_warnings && !batch_is_confirmed(b, i))
+		json_t *advice = misfit_advise(b, position, i);
+		const bool was_asked = batch_is_confirmed(b, i)
+				       || (advice && b->options.is_attended);
+		if (b->options.reports_warnings && !was_asked) {
 			tell_warning(one, i, device);
+			misfit_tell(b, position, i, advice);
+		}
 		const bool has_owner = i == WARNING_FOREIGN_DISK && *one->owner;
-		if (json_array_size(b->result.warnings) >= BATCH_WARNINGS_MAX)
+		if (json_array_size(b->result.warnings) >= BATCH_WARNINGS_MAX) {
+			json_decref(advice);
 			continue;
-		json_t *entry = json_pack("{s:I, s:o, s:o, s:s, s:s, s:o*, s:o*}", "index",
+		}
+		json_t *entry = json_pack("{s:I, s:o, s:o, s:s, s:s, s:o*, s:o*, s:o*}", "index",
 					  (json_int_t)index, "line",
 					  one->line ? json_integer(one->line) : json_null(),
 					  "device", json_path(device), "code", warning_code(i),
 					  "detail", w->text[i], "nearest", list_nearest(one, i),
-					  "other_device", has_owner ? json_path(one->owner) : NULL);
+					  "other_device", has_owner ? json_path(one->owner) : NULL,
+					  "advice", advice);
 		json_array_append_new(b->result.warnings, entry);
 	}
 }

@@ -19,8 +19,8 @@ struct view;
 struct event_set {
 	struct buffer bytes, items;
 	struct hashtable by_key;
-	struct buffer key_items; /* the item of each key in by_key, as uint32_t */
-	struct fields authors;   /* Histories point to these names, also while the set grows. */
+	struct buffer key_items;    /* the item of each key in by_key, as uint32_t */
+	struct fields authors;      /* Histories point to these names, also while the set grows. */
 	struct member_log *members; /* of the last lookup, or NULL */
 	struct hashtable asked;     /* the identifiers that were looked up */
 	uint32_t unsent_count;

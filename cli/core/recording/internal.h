@@ -15,8 +15,8 @@ struct queued_event {
 	unsigned private_data;          /* its number in the queue, from 1, or 0 if it has none */
 	const struct kind *kind;
 	char request[REQUEST_CODE_SIZE]; /* the code of the request that it names, or "" */
-	Trac__Event *opened;   /* during batch_admit(), if the event needs a history */
-	bool is_retry;         /* An earlier event has its id. */
+	Trac__Event *opened;             /* during batch_admit(), if the event needs a history */
+	bool is_retry;                   /* An earlier event has its id. */
 	bool misses_indicator; /* The hand-over would count in I03 if the device were declared. */
 	struct warnings warnings;
 	char nearest[3 * (MEMBER_NAME_MAX + 2)]; /* the members that an unknown addressee may be */
@@ -24,6 +24,10 @@ struct queued_event {
 	bool is_tolerated[WARNING_COUNT];
 	char similar[TEXT_MAX + 1]; /* the device that a number without an arrival may mean */
 	char owner[TEXT_MAX + 1];   /* the other device in which its disk is recorded */
+	enum misfit misfit;
+	unsigned details; /* of a misfit: the events of its action that precede it */
+	bool is_acknowledged;
+	uint64_t index; /* in the log, once it is acknowledged */
 };
 
 struct batch_queue {
@@ -189,6 +193,16 @@ void warnings_add_reason(struct warnings *w, const struct device_status *device,
 			 Trac__ReturnReason reason);
 /* `broken` is the result of obligations_broken_by(). */
 void warnings_add_obligations(struct warnings *w, unsigned broken);
+
+/* --- misfit_warning.c --- */
+
+/* Sets the misfit of a waiting event. `input` is that event in `all`, or NULL. */
+void misfit_check(struct batch *b, unsigned position, const struct lives *all,
+		  const struct life_input *input);
+/* Returns the "advice" of a warning, which is a command, or NULL unless it is about a misfit. */
+json_t *misfit_advise(const struct batch *b, unsigned position, enum warning w);
+/* Passes the commands that correct the event to the observer. `advice` may be NULL. */
+void misfit_tell(const struct batch *b, unsigned position, enum warning w, const json_t *advice);
 
 /* --- typed_numbers.c --- */
 

@@ -15,6 +15,7 @@
 
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/misfit.h"
 #include "proto/device/device.h"
 #include "store/private/notes.h"
 #include "store/private/placements.h"
@@ -67,6 +68,8 @@ enum warning {
 	WARNING_LEAVES_AGAIN, /* a departure that is dated before a recorded one */
 	WARNING_OVER_PRICE_CAP,
 	WARNING_WRONG_REASON, /* The reason of a return does not fit where the device was. */
+	WARNING_STILL_AWAY,   /* an arrival of a device that is lent, rented or with a partner */
+	WARNING_REPEATED,
 	/* The following warnings need no confirmation in a form. */
 	WARNING_REQUEST_MET,
 	WARNING_UNKNOWN_REQUEST,
@@ -106,10 +109,11 @@ bool warnings_concern(const struct kind *k);
  * advance. `hand_over` is read only for that kind, and needs only its mode and to_owner. */
 struct warnings warnings_find(const struct device_status *device, const char *member,
 			      const struct kind *k, const Trac__MadeAvailable *hand_over);
+void warnings_add_misfit(struct warnings *w, enum misfit m);
 /* The codes of all warnings that a dialogue shows in advance. */
 #define WARNINGS_OF_STATUS \
 	"already_gone,held_elsewhere,never_received,already_here,never_left,not_erased," \
-	"below_level,locked,not_working,not_refurbished"
+	"below_level,locked,not_working,not_refurbished,still_away,not_arrived"
 /* Returns the first warning that applies, or WARNING_COUNT. */
 enum warning warnings_first(const struct warnings *w);
 /* Appends the translated reasons, separated by semicolons. */
@@ -130,11 +134,13 @@ struct batch_options {
 	bool is_dry_run; /* tracd answers as usual, but stores nothing. */
 	bool is_atomic;  /* The waiting events are one action: all are recorded, or none. */
 	/* The codes that a person has confirmed, or NULL. Those warnings are not reported. In an
-	 * atomic batch, an event with another one that needs confirmation is refused. */
+	 * atomic batch, an event with another one that needs confirmation is refused. In
+	 * any other batch, only a repetition is. */
 	const char *confirmed;
 	/* The events were typed, and no form has checked their numbers. Of the warnings that this
 	 * option adds, a strict batch refuses only a number that belongs to another device. */
 	bool checks_numbers;
+	bool is_attended;      /* The caller asks a person to confirm each misfit. */
 	bool reports_warnings; /* The observer is told of warnings. */
 	bool reports_names;    /* The observer is told of names that are replaced with codes. */
 	bool finds_effects;    /* The events are an edit or an undo: see result.effects. */
@@ -213,8 +219,8 @@ struct batch {
 	struct batch_listener listener;
 	struct batch_result result;
 	struct event_annex
-		annex; /* It applies to the next event that is added, and is then reset. */
-	unsigned count;                     /* the events that wait to be sent */
+		annex;  /* It applies to the next event that is added, and is then reset. */
+	unsigned count; /* the events that wait to be sent */
 	char action[2 * EVENT_ID_SIZE + 1]; /* the id of its import in the history, or "" */
 	struct batch_queue *queue;          /* private */
 };

@@ -180,12 +180,12 @@ void numbers_check_arrival(struct batch *b, struct queued_event *one)
 	const bool is_work = kind_movement(one->kind) == MOVEMENT_WORK
 			     && !warnings_concern(one->kind) && one->opened->n_device;
 	const bool is_explained = text[WARNING_NOT_COUNTED] || text[WARNING_DISPUTED];
-	if (!b->options.checks_numbers || !(is_work || text[WARNING_NEVER_RECEIVED]) || is_explained
+	const bool is_unknown = one->misfit == MISFIT_UNKNOWN;
+	const bool is_checked = b->options.checks_numbers || (is_unknown && b->options.confirmed);
+	if (!is_checked || !(is_work || is_unknown || text[WARNING_NEVER_RECEIVED]) || is_explained
 	    || has_arrived(b, one, number))
 		return;
-	if (is_work) {
-		text[WARNING_NOT_ARRIVED] = N_("has not arrived here");
-		one->is_tolerated[WARNING_NOT_ARRIVED] = true;
-	}
+	warnings_add_misfit(&one->warnings, MISFIT_UNKNOWN);
+	one->is_tolerated[WARNING_NOT_ARRIVED] = !is_unknown;
 	find_similar(b, one, number);
 }

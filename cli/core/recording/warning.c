@@ -22,6 +22,8 @@ const char *warning_code(enum warning w)
 		[WARNING_LEAVES_AGAIN] = "leaves_again",
 		[WARNING_OVER_PRICE_CAP] = "over_price_cap",
 		[WARNING_WRONG_REASON] = "wrong_reason",
+		[WARNING_STILL_AWAY] = "still_away",
+		[WARNING_REPEATED] = "repeated",
 		[WARNING_NOT_REFURBISHED] = "not_refurbished",
 		[WARNING_OVER_VALUE_LIMIT] = "over_value_limit",
 		[WARNING_REQUEST_MET] = "request_met",

@@ -17,10 +17,13 @@ tolerates() { assert_json "[.warnings[].code] == $1" "${@:2}" --strict --json; }
 say "work on a mistyped number names the device that has arrived"
 arrive PF1ABC23 1 asset_tag=INV-4711
 arrive CND7421KQX 1 lot=L1
-for typed in PF1ABC32 FP1ABC23 PFIABC23 PF1ABC2 PF1ABD23 PF1ABC32; do
-	tolerates '["not_arrived"]' wipe $typed 2
+for typed in PF1ABC32 FP1ABC23 PFIABC23 PF1ABC2 PF1ABD23; do
+	refused 65 not_arrived wipe $typed 2 --strict
+	assert_json '[.warnings[].code] == ["not_arrived"]' wipe $typed 2 --json
 	json_matches '.warnings[0].nearest == ["PF1ABC23"]' cat "$WORK/out" || fail "$(<"$WORK/out")"
 done
+tolerates '["not_arrived"]' wipe PF1ABC32 3
+json_matches '.warnings[0].nearest == ["PF1ABC23"]' cat "$WORK/out" || fail "$(<"$WORK/out")"
 refused 0 'PF1ABC32 has not arrived here. Did you mean PF1ABC23?' wipe PF1ABC32 2
 refused 0 'Did you mean CND7421KQX?' give CND7421KXQ 2
 refused 0 'ZZ99887766 has not arrived here. Check the number' wipe ZZ99887766 2

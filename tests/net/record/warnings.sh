@@ -59,8 +59,8 @@ say "an event is judged by the earlier events of its request"
 arrival=$(event received id=R-1 serial=5CG8SAME01 "${ARRIVAL[@]}")
 posts 200 "[$arrival, $(event made_available id=S-1 serial=5CG8SAME01 "${SALE[@]}"),
 	$(event made_available id=S-2 serial=5CG8SAME01 "${SALE[@]}")]"
-json_matches '[.warnings[] | [.index, .code]] == [[2, "already_gone"]]' cat "$WORK/out" ||
-	fail "the warnings are $(cat "$WORK/out")"
+json_matches '[.warnings[] | [.index, .code]] == [[2, "already_gone"], [2, "repeated"]]' \
+	cat "$WORK/out" || fail "the warnings are $(cat "$WORK/out")"
 
 say "a dry run refuses what the real request refuses"
 posts 409 "$(event received id=R-1 serial=5CG8OTHER1 "${ARRIVAL[@]}")"
