@@ -49,11 +49,12 @@ static int do_act(struct visit *v, struct selection *a, const uint32_t *mark,
 		}
 		if (rc < 0 && f->code != FAULT_INPUT)
 			return -1;
-		if (rc < 0)
+		/* The notes already ask for a missing confirmation. */
+		if (rc < 0 && warnings_first(&a->unconfirmed) == WARNING_COUNT)
 			write_format(&a->notes, "%s\n", visit_fault(v, f));
 	}
 	if (is_tray)
-		return tray_show(v, text_end(&a->notes), f);
+		return tray_show(v, a, f);
 	if (!a->device->is_open)
 		return fault_set(f, FAULT_INPUT, "%s", text_end(&a->notes));
 	device_write(v, a, said.action, answers);

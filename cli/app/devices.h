@@ -56,8 +56,8 @@ int web_note(struct visit *v, struct fault *f);
 
 /* --- page_tray.c --- */
 
-/* The page of the tray of who asks. why: what was refused; foreign. */
-int tray_show(struct visit *v, const char *why, struct fault *f);
+/* Writes the page of the user's tray. `refused` has the reasons for a refusal, or is NULL. */
+int tray_show(struct visit *v, struct selection *refused, struct fault *f);
 /* Notes on the user's tray which action is about to be sent, so that it is not offered again if
  * it succeeds unnoticed. */
 int tray_sending(struct visit *v, struct fault *f);

@@ -396,7 +396,7 @@ void donors_offer(struct visit *v)
 
 /* --- the form --- */
 
-/* The box is never ticked in advance. A tray has none, because it keeps such devices back. */
+/* The box is never ticked in advance. A tray keeps back the devices whose warnings it foresees. */
 static void write_confirmation(struct visit *v, const struct act_form *f)
 {
 	const struct warnings w = warnings_first(&f->act->unconfirmed) != WARNING_COUNT

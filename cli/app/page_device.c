@@ -157,8 +157,13 @@ static void write_form(struct visit *v, const struct device_page *p, const struc
 								    : "";
 	const struct action_advice advice = action_check(p->form, k->id);
 	char close[3 * TEXT_MAX + 40];
+	const char *instead = "";
+	if (advice.warnings.text[WARNING_STILL_AWAY])
+		instead = ui_text(". <a href=\"?act=returned\">%s…</a>",
+				  _(action_get(ACTION_RETURNED)->verb));
 	if (advice.severity != ADVICE_NONE)
-		ui_note(v, UI_WARN, _("Check first:"), foreign(advice.reason));
+		ui_note(v, UI_WARN, _("Check first:"),
+			ui_text("%s%s", foreign(advice.reason), instead));
 	if (p->form->known.place.is_reserved && action_takes_away(k))
 		ui_note(v, UI_OWNED, "",
 			*reserved_for ? ui_text(_("This device is reserved for %s."),

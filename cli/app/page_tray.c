@@ -29,6 +29,7 @@ struct load {
 	struct donor donor;            /* of an arrival */
 	bool has_donor;
 	unsigned goes;                 /* so many of the devices go along */
+	struct warnings unconfirmed;   /* those for which the action has just been refused */
 	bool is_repeat;                /* some are left out because it is already recorded */
 	char reserved_for[TEXT_MAX + 1];   /* if all are reserved for the same person; else "" */
 	unsigned found, lacking_count; /* the expected devices that were scanned, and the others */
@@ -366,10 +367,12 @@ static void write_form(struct visit *v, struct load *l, const char *tabs)
 			asked = &l->a.device[i];       /* it has one more question */
 	}
 	struct selection go = { .context = l->a.context, .count = l->goes, .device = l->a.device };
+	go.unconfirmed = l->unconfirmed;
+	/* Without a script, the tray has not kept the answers that were just sent. */
+	if (v->is_post
+	    && (l->kind->id == ACTION_EDITED || warnings_first(&l->unconfirmed) != WARNING_COUNT))
+		form_answers(v, &l->mine->answers, &(struct fault){ 0 });
 	if (l->kind->id == ACTION_EDITED) {
-		/* Without a script, the tray has not kept the answers that were just sent. */
-		if (v->is_post)
-			form_answers(v, &l->mine->answers, &(struct fault){ 0 });
 		edit_write_card(v, &go, &l->mine->answers, tabs);
 		return;
 	}
@@ -604,14 +607,16 @@ static void write_first(struct visit *v, const struct trays *all)
 		html(v, "</ul></section>\n");
 }
 
-int tray_show(struct visit *v, const char *why, struct fault *f)
+int tray_show(struct visit *v, struct selection *refused, struct fault *f)
 {
 	struct load l;
 	const int rc = load_open(&l, v, f) < 0 ? -1 : find_lacking(v, &l, f);
 	if (rc == 0) {
 		frame_begin(v, _("Tray"));
-		if (*why)
-			ui_note(v, UI_WARN, "", foreign(why));
+		if (refused) {
+			ui_note(v, UI_WARN, "", foreign(text_end(&refused->notes)));
+			l.unconfirmed = refused->unconfirmed;
+		}
 		if (tray_is_begun(l.mine))
 			write_load(v, &l);
 		else

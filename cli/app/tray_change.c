@@ -259,7 +259,7 @@ static int web_tray(struct visit *v, struct fault *f)
 	struct trays t = { .count = 0 };
 	int rc = 0;
 	if (!v->is_post)
-		return tray_show(v, "", f);
+		return tray_show(v, NULL, f);
 	/* nobody else waits while tracd is asked */
 	for (unsigned i = 0; rc == 0 && i < sizeof fills / sizeof *fills; i++) {
 		if (!strcmp(fills[i], what))

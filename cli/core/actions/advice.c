@@ -364,6 +364,13 @@ static enum advice_severity find_objection(const struct form *s, const struct ac
 	return how == ADVICE_NONE ? against_work(s, tag, why) : how;
 }
 
+static enum misfit foresee_misfit(const struct form *s, const struct action *k)
+{
+	if (s->known.is_loose || k->id == ACTION_NOT_COMING || !(form_life(s) || s->known.is_new))
+		return MISFIT_NONE;
+	return misfit_foresee(form_life(s), s->member, action_kind(k));
+}
+
 struct action_advice action_check(const struct form *device, enum action_id id)
 {
 	const struct action *k = action_get(id);
@@ -372,6 +379,13 @@ struct action_advice action_check(const struct form *device, enum action_id id)
 						      || is_for_spare_disk(device, k),
 					.severity = find_objection(device, k, &reason),
 					.warnings = find_warnings(device, k) };
+	const enum misfit misfit = foresee_misfit(device, k);
+	warnings_add_misfit(&advice.warnings, misfit);
+	if (misfit && advice.severity != ADVICE_WARNING) {
+		advice.severity = ADVICE_WARNING;
+		buffer_reset(&reason);
+		warnings_describe(&advice.warnings, &reason);
+	}
 	snprintf(advice.reason, sizeof advice.reason, "%s", text_end(&reason));
 	buffer_clear(&reason);
 	return advice;
