@@ -2,7 +2,8 @@
 """Plays each story through every entrance, each in a workshop of its own.
 
 The warnings, device states, alarms, and the counts of certificates and indicators must be those of
-the story. All other figures must be equal in all workshops.
+the story. All other figures must be equal in all workshops. parity_placements.py adds a story about
+shelves, due dates and requests for equipment.
 """
 import argparse
 import signal
@@ -14,6 +15,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).parent.parent / 'lib'))
 
+import parity_placements  # noqa: E402
 from entrances import ENTRANCES  # noqa: E402
 from parity_story import Report, Story  # noqa: E402
 
@@ -110,6 +112,8 @@ def main():
         with tempfile.TemporaryDirectory(prefix='parity-') as work:
             mistakes += play_seeds(str(args.binaries.resolve()),
                                    seeds[first:first + SEEDS_PER_NODE], Path(work))
+    with tempfile.TemporaryDirectory(prefix='parity-') as work:
+        parity_placements.check(str(args.binaries.resolve()), Path(work))
     print(f'{len(seeds)} stories agree in {len(ENTRANCES)} entrances. Stories with each mistake:',
           ', '.join(f'{name} {count}' for name, count in sorted(mistakes.items())))
 
