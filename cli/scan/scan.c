@@ -446,7 +446,10 @@ static void begin_all(struct scan *b, const struct kind *k, const struct form_no
 		return;
 	}
 	struct talk *s = &b->group;
+	const struct fields given = s->form.given; /* such as a date that was typed first */
+	s->form.given = (struct fields){ 0 };
 	ask_about_first(b);
+	s->form.given = given;
 	action_ask_for_all(&b->all, &s->form);
 	s->want = WANT_KIND;
 	s->warned = k->tag;                    /* what speaks against it was said */

@@ -118,7 +118,12 @@ static void last_name(const struct talk *s, const char *field, char out[128])
 	const bool is_apart = (!strcmp(field, "tool") || !strcmp(field, "technique"))
 		&& (s->form.known.status.type == TRAC__DEVICE_TYPE__SMARTPHONE
 		    || s->form.known.status.type == TRAC__DEVICE_TYPE__TABLET);
-	snprintf(out, 128, "%s.%s%s", s->form.kind->name, is_apart ? "mobile_" : "", field);
+	/* The size of a memory is no proposal for that of a disk. */
+	const char *component = s->is_typed && strstr(field, "_bytes")
+					? fields_value(&s->form.event, "component")
+					: NULL;
+	snprintf(out, 128, "%s.%s%s%s", s->form.kind->name, is_apart ? "mobile_" : "",
+		 component && !strcmp(component, "disk") ? "disk_" : "", field);
 }
 
 /* Whether a person is asked what kind of disk was wiped. */
@@ -236,13 +241,13 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 /* --- the end of an event --- */
 
 /* Whether the same event was made within TALK_REPEAT_MS; if not, remembers it. */
-static bool is_repeated(struct talk *s, int64_t now_ms)
+static bool is_repeated(struct talk *s, bool is_dated, int64_t now_ms)
 {
 	const unsigned room = sizeof s->recent / sizeof *s->recent;
 	uint64_t hash = 0;
 	for (unsigned i = 0; i < s->form.event.count; i++) {
 		const struct field *at = &s->form.event.at[i];
-		if (strcmp(at->name, "id") != 0 && strcmp(at->name, "date") != 0)
+		if (strcmp(at->name, "id") != 0 && (is_dated || strcmp(at->name, "date") != 0))
 			hash = 31 * (31 * hash + hash_text(at->name)) + hash_text(at->value);
 	}
 	for (unsigned i = 0; i < room; i++) {
@@ -273,6 +278,7 @@ void talk_finished(struct talk *s, struct buffer *out)
 void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out)
 {
 	struct fields *l = &s->form.event;
+	const bool is_dated = fields_value(l, "date");
 	struct fault f;
 	if ((s->is_typed && form_scope_tag(&s->form, &f) < 0)
 	    || form_complete(&s->form, now, &f) < 0) {
@@ -280,7 +286,7 @@ void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out)
 		s->want = WANT_MORE;
 		return;
 	}
-	if (!s->is_typed && is_repeated(s, now->ms)) {         /* a person is asked */
+	if (!s->is_typed && is_repeated(s, is_dated, now->ms)) { /* a person is asked */
 		form_append_line(out, _("The same event was entered a moment ago, so it is not "
 				     "recorded twice."));
 		snprintf(s->at_hand, sizeof s->at_hand, "%s", s->form.typed);

@@ -122,7 +122,7 @@ int action_complete_request(const struct selection *a, unsigned device,
 	struct request r;
 	if (fields_copy(out, q->answers, f) < 0)
 		return -1;
-	if (!k->takes_request && k->tag != TRAC__EVENT__BODY_RESERVED)
+	if ((!k->takes_request && k->tag != TRAC__EVENT__BODY_RESERVED) || is_hand_back(q->answers))
 		return 0;
 	if (a->count > 1 && k->id == ACTION_PASSED_ON && is_lent(s)
 	    && fields_set(out, "mode", "loan", f) < 0)

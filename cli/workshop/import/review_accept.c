@@ -444,7 +444,7 @@ static int send_of_action(void *acceptance, const struct fields *event,
 static int send_row(struct acceptance *a, struct fields *l, uint8_t id[EVENT_ID_SIZE],
 		    struct fault *f)
 {
-	const struct action_sink sink = { &a->i->batch, send_of_action, a, true };
+	const struct action_sink sink = { &a->i->batch, send_of_action, a, .is_id_final = true };
 	const char *word = fields_value(l, "kind");
 	if (!word || kind_by_name(word))
 		return accept_send(a, l, id, f);

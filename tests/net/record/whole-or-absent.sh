@@ -36,8 +36,10 @@ ABSENT='1A|0 1A|0' WHOLE='3B|1 3B|1' UNDONE='5A|1 5A|1'
 is() { [ "$(observe)" = "$1" ] || fail "expected $1, found $(observe)"; }
 # killed STEP WORD...: kills trac before its request with that number. False if it has fewer.
 killed() {
-	! strace -qq -o /dev/null -e trace=sendto -e "inject=sendto:signal=KILL:when=$1" \
-		"$BIN/trac" --home "$WORK/shop" "${@:2}" </dev/null
+	local status=0
+	strace -qq -o /dev/null -e trace=sendto -e "inject=sendto:signal=KILL:when=$1" \
+		"$BIN/trac" --home "$WORK/shop" "${@:2}" </dev/null || status=$?
+	((status == 137))
 } &>/dev/null
 
 say "trac is killed before each request"
@@ -54,7 +56,7 @@ for ((step = 1; ; step++)); do
 	prepare
 	first=$(field shop own_size)
 	trac shop "${move[@]}"
-	killed $step undo "shop/$first-$((first + 3))" --yes || break
+	killed $step undo "shop/$first-$((first + 3))" || break
 	[[ $(observe) = @("$WHOLE"|"$UNDONE") ]] || fail "step $step: $(observe)"
 done
 is "$UNDONE"
