@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "cli/core/output/clock.h"
+#include "cli/core/provenance/provenance.h"
 
 /* How long requests in progress may delay the end of the service. */
 #define STOP_MS 10000
@@ -77,6 +78,7 @@ static bool accept_one(struct listener *l)
 	if (fd < 0)
 		return false;
 	limits_open_slot(l->service->limits, (unsigned)slot);
+	query_prepare_fork(l->service->context.home);
 	const pid_t pid = fork();
 	if (pid == 0) {
 		prctl(PR_SET_PDEATHSIG, SIGKILL);

@@ -16,6 +16,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/output/typed_text.h"
+#include "cli/core/provenance/provenance.h"
 #include "cli/web/ui.h"
 
 /* Points v->page to v, after it has moved or its language has changed. */
@@ -310,6 +311,7 @@ int answer_apart(struct evhttp_request *r, struct visit *v, const struct web_pag
 	*wait = (struct waiting){ .visit = *v, .request = r, .page = page };
 	visit_aim(&wait->visit);
 	wait->visit.may_wait = true;
+	query_prepare_fork(v->web->c->home);
 	wait->worker = worker_start(v->web->base, &watch, wait, f);
 	if (!wait->worker) {
 		free(wait);

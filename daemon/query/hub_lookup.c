@@ -29,7 +29,6 @@ enum subject {
 struct hub_lookup {
 	struct queries *queries;
 	struct call *call;
-	bool client_has_members; /* The reply then omits the entries of the member log. */
 	bool is_patient;         /* The client has nothing to show unless a hub answers. */
 	bool is_huge;            /* Hubs up to version 1.2.0 cannot send such an answer. */
 
@@ -315,7 +314,7 @@ static void write_reply(void *ctx, struct ledger *snapshot, struct txn *t)
 	asked.has_shortfall = asked.n_hub < HUBS_ASKED || asked.kept;
 	asked.shortfall = l->replies.shortfall;
 	reply.asked = &asked;
-	reply.bundle->members = l->client_has_members ? &m->members_checkpoint : m->members;
+	reply.bundle->members = m->members;
 	reply_write(&reply, &l->call->reply);
 }
 
@@ -382,15 +381,6 @@ static void on_answers(void *ctx, const struct hub_answer *answer, unsigned coun
 
 /* --- beginning and end --- */
 
-static bool has_root(const Trac__ProvedLog *log, const ProtobufCBinaryData *root)
-{
-	const struct span note = { log->checkpoint.data, log->checkpoint.len };
-	struct head head;
-	struct fault ignored;
-	return root->len == HASH_SIZE && head_parse(&head, note, &ignored) == 0
-	       && memcmp(root->data, head.c.root.b, HASH_SIZE) == 0;
-}
-
 bool hub_lookup_is_possible(const struct queries *self)
 {
 	return self->own->keeps_own_scope && query_has_server(self);
@@ -410,7 +400,6 @@ struct hub_lookup *hub_lookup_create(struct queries *self, struct call *c)
 	struct hub_lookup *l = calloc(1, sizeof *l);
 	l->queries = self;
 	l->call = c;
-	l->client_has_members = has_root(members, &c->request->members_root);
 	l->is_patient = q->is_patient && local->bundle->n_log == 0;
 	l->is_huge = packed.size - protobuf_c_message_get_packed_size(&members->base)
 		     > (size_t)ANSWER_BYTES_MAX_V1_2;

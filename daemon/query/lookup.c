@@ -27,6 +27,7 @@ struct bundling {
 	bool failed;              /* no memory, or damage in the store */
 	struct fault fault;       /* reason, unless there was no memory */
 	size_t bytes;             /* size of entries and proofs so far */
+	bool is_for_trac;         /* Other readers have the registry, and need no member log. */
 	struct span members_root; /* of the copy that the client has; may be empty */
 	Trac__Bundle bundle;
 };
@@ -129,18 +130,19 @@ static Trac__ProvedLog *new_log(struct bundling *b, uint32_t number, size_t coun
 	return b->failed ? NULL : l;
 }
 
-/* Adds the complete member log, or only its checkpoint if the client has the entries. Its root
+/* Adds the complete member log, or only its checkpoint if the reader has the entries. Its root
  * proves them, so they need no inclusion proofs. */
 static void add_members(struct queries *self, struct bundling *b)
 {
 	struct checkpoint head;
-	struct log_state s;
-	Trac__ProvedLog *l;
-	log_state(b->txn, ledger_member_log(self->ledger), &s);
-	l = new_log(b, ledger_member_log(self->ledger), s.head[HEAD_PROVED], &head);
+	Trac__ProvedLog *l = new_log(b, ledger_member_log(self->ledger), 0, &head);
 	if (!l)
 		return;
-	const bool is_known = span_equal(b->members_root, (struct span){ head.root.b, HASH_SIZE });
+	const bool is_known = !b->is_for_trac
+			      || span_equal(b->members_root,
+					    (struct span){ head.root.b, HASH_SIZE });
+	if (!is_known)
+		l->entry = get(b, head.size * sizeof *l->entry);
 	for (uint64_t i = 0; !is_known && i < head.size && !b->failed; i++)
 		l->entry[l->n_entry++] = new_entry(b, ledger_member_log(self->ledger), i);
 	b->bundle.members = l;
@@ -453,7 +455,7 @@ static void bundling_clear(struct bundling *b)
 static int bundler_run(struct queries *self, const Trac__LookupRequest *q, struct found *found,
 		       bundler_take *take, void *ctx, struct fault *f)
 {
-	struct bundling b = { .bundle = TRAC__BUNDLE__INIT };
+	struct bundling b = { .bundle = TRAC__BUNDLE__INIT, .is_for_trac = !q };
 	b.txn = q && catch_up(self, q, f) < 0 ? NULL : txn_begin(self->store, false, f);
 	if (!b.txn)
 		return -1;
@@ -573,14 +575,6 @@ struct lookup_task {
 	struct alias code[]; /* of the query, then of each device */
 };
 
-/* The answers of hubs are verified with the whole member log, which the reply omits later. */
-static bool may_ask_hubs(const struct queries *self, const Trac__Request *request)
-{
-	const Trac__LookupRequest *q = request->lookup;
-	return hub_lookup_is_possible(self)
-	       && (!q->here || q->scope == TRAC__LOOKUP_SCOPE__LOOKUP_WATCH);
-}
-
 /* Borrows the request. NULL: it is refused. */
 static struct lookup_task *lookup_create(struct queries *self, const Trac__Request *request,
 					 struct fault *f)
@@ -599,9 +593,9 @@ static struct lookup_task *lookup_create(struct queries *self, const Trac__Reque
 	l->request = *q;
 	l->request.device = device;
 	trac__bundle__init(&l->bundling.bundle);
-	if (!may_ask_hubs(self, request))
-		l->bundling.members_root = (struct span){ request->members_root.data,
-							  request->members_root.len };
+	l->bundling.is_for_trac = true;
+	l->bundling.members_root = (struct span){ request->members_root.data,
+						  request->members_root.len };
 	/* people ask for what was typed, and events have a code for some of it */
 	l->request.code = q->query && privatedb_find_query_code(self->privatedb, q->query, l->code)
 				  ? l->code->text

@@ -6,6 +6,7 @@
 #include "daemon/common/log.h"
 #include "proto/bundle/bundle_join.h"
 #include "proto/wire/unpack.h"
+#include "store/log/checked.h"
 
 void merge_init(struct lookup_merge *m, struct queries *queries, Trac__Reply *local)
 {
@@ -17,6 +18,11 @@ void merge_init(struct lookup_merge *m, struct queries *queries, Trac__Reply *lo
 		.members_checkpoint = *local->bundle->members,
 	};
 	m->members_checkpoint.n_entry = 0;
+	const struct span note = { m->members->checkpoint.data, m->members->checkpoint.len };
+	struct head head;
+	struct fault ignored; /* verify_bundle() reports it. */
+	if (head_parse(&head, note, &ignored) == 0)
+		m->members_size = head.c.size;
 }
 
 void merge_clear(struct lookup_merge *m)
@@ -134,24 +140,46 @@ static void release_parts(struct lookup_merge *m)
 	}
 }
 
-/* Verifies a bundle that lacks the member log. Verifying that log takes longer than all the rest,
- * so the registry is used instead, unless the log has grown since the lookup began. */
-static int verify_bundle(const struct lookup_merge *m, const struct queries *view,
+/* Computes the members as they were when the lookup began. */
+static struct registry *read_former_members(const struct lookup_merge *m,
+					    const struct queries *view, struct txn *t,
+					    struct fault *f)
+{
+	struct registry *r = registry_create(view->settings->network,
+					     view->settings->authority.key);
+	for (uint64_t i = 0; i < m->members_size; i++) {
+		struct span statement;
+		if (!checked_entry(t, ledger_member_log(view->ledger), i, &statement, f)
+		    || registry_replay(r, i, statement, f) < 0) {
+			registry_destroy(r);
+			return NULL;
+		}
+	}
+	return r;
+}
+
+/* Verifies a bundle that lacks the member log, with the members that trac will use for it. */
+static int verify_bundle(const struct lookup_merge *m, const struct queries *view, struct txn *t,
 			 Trac__Bundle *bundle, struct opened_bundle *out, struct fault *f)
 {
-	const bool uses_registry = m->members->n_entry == registry_size(view->registry);
+	struct registry *former = NULL;
 	struct buffer b = { .max = BUNDLE_WIDE_BYTES_MAX };
 	int rc = -1;
-	bundle->members = uses_registry ? (Trac__ProvedLog *)&m->members_checkpoint : m->members;
+	if (m->members_size != registry_size(view->registry)
+	    && !(former = read_former_members(m, view, t, f)))
+		return -1;
+	bundle->members = (Trac__ProvedLog *)&m->members_checkpoint;
 	pack(bundle, &b);
-	const struct span bytes = { b.data, b.used };
 	if (b.failed)
 		fault_set(f, FAULT_LIMIT, "the answer is larger than the limit of %zu bytes",
 			  b.max);
-	else if (uses_registry)
-		rc = bundle_open_among(out, bytes, view->registry, f);
 	else
-		rc = bundle_open(out, bytes, view->settings->authority.key, f);
+		rc = bundle_open_among(out, (struct span){ b.data, b.used },
+				       former ? former : view->registry, f);
+	if (rc == 0)
+		out->folded = former;
+	else
+		registry_destroy(former);
 	buffer_clear(&b);
 	return rc;
 }
@@ -186,7 +214,7 @@ void merge_list_identifiers(struct lookup_merge *m, struct ledger *snapshot, str
 	expand_parts(m, t);
 	for (const struct hub_part *p = m->part; p < m->part + m->part_count; p++) {
 		if (!p->bundle || !lacks_own_events(&view, p)
-		    || verify_bundle(m, &view, p->bundle, &opened, &ignored) < 0)
+		    || verify_bundle(m, &view, t, p->bundle, &opened, &ignored) < 0)
 			continue;
 		event_values(opened.message, &m->identifiers);
 		bundle_clear(&opened);
@@ -232,7 +260,7 @@ static bool look_up_identifiers(const struct lookup_merge *m, struct queries *vi
 		found = unpack(&trac__bundle__descriptor, (struct span){ b.data, b.used },
 			       UNPACK_STRICT, &ignored);
 	buffer_clear(&b);
-	const bool is_open = found && verify_bundle(m, view, found, out, &ignored) == 0;
+	const bool is_open = found && verify_bundle(m, view, t, found, out, &ignored) == 0;
 	unpack_free(found);
 	return is_open;
 }
@@ -246,7 +274,7 @@ static unsigned open_bundles(struct lookup_merge *m, struct queries *view, struc
 {
 	struct fault f = { 0 };
 	unsigned count = 0;
-	if (verify_bundle(m, view, m->result->bundle, &opened[0], &f) < 0) {
+	if (verify_bundle(m, view, t, m->result->bundle, &opened[0], &f) < 0) {
 		log_line(LOG_BUG, "cannot verify this node's own answer: %s", f.text);
 		return 0;
 	}
@@ -254,11 +282,12 @@ static unsigned open_bundles(struct lookup_merge *m, struct queries *view, struc
 	expand_parts(m, t);
 	for (struct hub_part *p = m->part; p < m->part + m->part_count; p++) {
 		const Trac__HubReply *r = p->answer.reply;
-		if (!p->bundle || verify_bundle(m, view, p->bundle, &opened[count], &p->fault) < 0)
+		if (!p->bundle
+		    || verify_bundle(m, view, t, p->bundle, &opened[count], &p->fault) < 0)
 			continue;
 		p->entry_count = opened[count].count;
 		part[count] = (struct join_part){ .bundle = &opened[count], .hub = p->answer.hub };
-		if (r->members_size == m->members->n_entry) {
+		if (r->members_size == m->members_size) {
 			part[count].signed_size = r->signed_size;
 			part[count].signed_count = r->n_signed_size;
 		}
@@ -331,7 +360,7 @@ void merge_join(struct lookup_merge *m, struct ledger *snapshot, struct txn *t)
 void merge_report_invalid(const struct lookup_merge *m, struct hub_part *p)
 {
 	struct fault *f = &p->fault;
-	if (f->code != FAULT_UNPROVED || p->answer.reply->members_size != m->members->n_entry) {
+	if (f->code != FAULT_UNPROVED || p->answer.reply->members_size != m->members_size) {
 		log_line(LOG_NOTE, "the answer of hub %s cannot be verified here: %s",
 			 p->answer.hub, f->text);
 		return;

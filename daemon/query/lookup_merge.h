@@ -41,8 +41,9 @@ struct lookup_merge {
 	struct queries *queries;
 	Trac__Reply *local;       /* borrowed; the reply of this node alone */
 	Trac__Reply *result;      /* `local`, or an owned reply with the accepted rounds */
-	Trac__ProvedLog *members; /* the member log in `local` */
+	Trac__ProvedLog *members; /* the member log in `local`, without entries if trac has them */
 	Trac__ProvedLog members_checkpoint; /* the same without its entries */
+	uint64_t members_size;
 
 	/* The remaining members belong to the current round. */
 	char **asked; /* borrowed; the identifiers in the question */
@@ -54,7 +55,7 @@ struct lookup_merge {
 	bool is_too_large;         /* The candidate would exceed the limits of a reply. */
 };
 
-/* `local` must have a bundle with the whole member log. The merge must not move. */
+/* `local` must have a bundle. The merge must not move. */
 void merge_init(struct lookup_merge *m, struct queries *queries, Trac__Reply *local);
 void merge_clear(struct lookup_merge *m);
 /* Estimates the number of entries that the next read task will process. */

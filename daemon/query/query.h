@@ -71,7 +71,7 @@ void query_collect_attestations(struct queries *self, struct call *c);
 int query_list_period(struct queries *self, const Trac__ExplainRequest *q,
 		      const struct figures_query *asked, struct buffer *b, struct fault *f);
 
-/* The bundle is valid during the call. */
+/* The bundle is valid during the call. Of the member log, it has only the checkpoint. */
 typedef void bundler_take(void *ctx, Trac__Bundle *bundle);
 int query_make_bundle(struct queries *self, const Trac__LookupRequest *q, bundler_take *take,
 		      void *ctx, struct fault *f);

@@ -48,7 +48,7 @@ static void pack_bundle(void *ctx, Trac__Bundle *bundle)
 	pack(bundle, ctx);
 }
 
-/* Sets the bundle that trac show would get, with the same checks. */
+/* Sets the bundle that trac show would get, and verifies it with the node's registry. */
 static int device_ask(struct server *self, const char *code, Trac__LookupScope scope,
 		      struct folded *d, struct fault *f)
 {
@@ -62,8 +62,8 @@ static int device_ask(struct server *self, const char *code, Trac__LookupScope s
 	if (rc < 0)
 		fault_set(f, FAULT_UNAVAILABLE, "this device cannot be looked up at the moment");
 	else
-		rc = bundle_open(&d->bundle, (struct span){ bundle.data, bundle.used },
-				 self->settings->authority.key, f);
+		rc = bundle_open_among(&d->bundle, (struct span){ bundle.data, bundle.used },
+				       self->registry, f);
 	if (rc < 0)
 		d->bundle = (struct opened_bundle){ 0 };
 	buffer_clear(&bundle);

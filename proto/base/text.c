@@ -68,16 +68,14 @@ size_t base64_write(char *to, const void *data, size_t size)
 	return (size_t)(at - to);
 }
 
-static int base64_value(char c)
-{
-	if (c >= 'A' && c <= 'Z')
-		return c - 'A';
-	if (c >= 'a' && c <= 'z')
-		return c - 'a' + 26;
-	if (c >= '0' && c <= '9')
-		return c - '0' + 52;
-	return c == '+' ? 62 : c == '/' ? 63 : -1;
-}
+/* The value of each digit plus one, or 0. Branches would be unpredictable on random data. */
+static const uint8_t base64_value[256] = {
+	['A'] = 1,  2,  3,  4,  5,  6,  7,  8,  9,  10, 11,         12,         13,
+	14,         15, 16, 17, 18, 19, 20, 21, 22, 23, 24,         25,         26,
+	['a'] = 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37,         38,         39,
+	40,         41, 42, 43, 44, 45, 46, 47, 48, 49, 50,         51,         52,
+	['0'] = 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, ['+'] = 63, ['/'] = 64,
+};
 
 long base64_read(void *to, size_t room, const char *text, size_t length)
 {
@@ -94,7 +92,7 @@ long base64_read(void *to, size_t room, const char *text, size_t length)
 	uint32_t bits = 0;   /* read but not written yet */
 	unsigned held = 0;   /* number of these bits */
 	for (size_t i = 0; i < length - pad; i++) {
-		int v = base64_value(text[i]);
+		const int v = base64_value[(uint8_t)text[i]] - 1;
 		if (v < 0)
 			return -1;
 		bits = bits << 6 | (uint32_t)v;

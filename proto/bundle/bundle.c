@@ -13,7 +13,6 @@
 #include "proto/tree/nearby.h"
 #include "proto/wire/unpack.h"
 
-#define BUNDLE_VERSION 1
 /* Every bundle that tracd writes begins with the protobuf tag of its field "version". */
 #define VERSION_TAG 0x08
 /* a query has at most two identifiers with their types */

@@ -12,6 +12,8 @@
 #include "proto/members/registry.h"
 #include "proto/wire/bundle.pb-c.h"
 
+#define BUNDLE_VERSION 1
+
 enum line_proof {
 	LINE_PROVED,       /* in the signed checkpoint of its author */
 	LINE_PENDING,      /* recorded, but not yet in a signed checkpoint */

@@ -28,7 +28,10 @@ static bool holds_wide_space(const char *name, size_t size)
 		"\u2005", "\u2006", "\u2007", "\u2008", "\u2009", "\u200a", "\u2028",
 		"\u2029", "\u202f", "\u205f", "\u3000",
 	};
-	for (size_t i = 0; i < sizeof space / sizeof *space; i++) {
+	size_t ascii = 0;
+	while (ascii < size && (uint8_t)name[ascii] < 0x80)
+		ascii++;
+	for (size_t i = 0; ascii < size && i < sizeof space / sizeof *space; i++) {
 		if (memmem(name, size, space[i], strlen(space[i])))
 			return true;
 	}

@@ -45,13 +45,14 @@ static const uint8_t *find_split(struct span s)
 /* All of the text must be base64, also on lines whose key is unknown here. */
 static bool is_base64(struct span s)
 {
-	uint8_t piece[3];
-	if (s.size % 4)
-		return false;
-	for (size_t i = 0; i < s.size; i += 4) {
-		const long n = base64_read(piece, sizeof piece, (const char *)s.data + i, 4);
+	enum { PIECE_DIGITS = 256 };
+	uint8_t piece[PIECE_DIGITS / 4 * 3];
+	for (size_t i = 0; i < s.size; i += PIECE_DIGITS) {
+		const bool is_last = s.size - i <= PIECE_DIGITS;
+		const long n = base64_read(piece, sizeof piece, (const char *)s.data + i,
+					   is_last ? s.size - i : PIECE_DIGITS);
 
-		if (n < 1 || (n < 3 && i + 4 < s.size))
+		if (n < 1 || (!is_last && n < (long)sizeof piece))
 			return false;
 	}
 	return true;

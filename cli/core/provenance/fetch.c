@@ -71,6 +71,35 @@ int view_verify_own(struct view *v, const char *home, struct fault *f)
 			       authority.key, trusts_node, &members, f);
 }
 
+static bool has_copy_changed(const char *home)
+{
+	static struct stat seen;
+	const struct stat before = seen;
+	char path[PATH_MAX];
+	return home_path(home, MEMBERS_COPY, path) && stat(path, &seen) == 0
+	       && (seen.st_size != before.st_size || seen.st_mtime != before.st_mtime);
+}
+
+void query_prepare_fork(const char *home)
+{
+	struct view v = { .bytes.max = BUNDLE_BYTES_MAX };
+	Trac__Bundle bundle = TRAC__BUNDLE__INIT;
+	struct verifier authority;
+	char network[NETWORK_MAX + 1];
+	struct fault ignored; /* The child then verifies the log itself. */
+	struct member_log *copy = has_copy_changed(home) ? read_copy(home) : NULL;
+	if (copy && home_authority(home, &authority, network, &ignored) == 0) {
+		bundle.has_version = true;
+		bundle.version = BUNDLE_VERSION;
+		bundle.network = network;
+		bundle.members = copy->message;
+		pack(&bundle, &v.bytes);
+		view_verify_own(&v, home, &ignored);
+	}
+	view_clear(&v);
+	member_log_release(copy);
+}
+
 /* A true answer about something else has valid proofs too. */
 static int check_subject(const struct view *v, const char *asked, struct fault *f)
 {

@@ -78,6 +78,9 @@ struct query {
 int query_run(struct query *k, const struct query_request *q, struct fault *f);
 /* Takes steps 1 and 2, so that only the bundle of the view is set. Every lookup uses this call. */
 int query_fetch(struct query *k, struct client *c, Trac__LookupRequest *lookup, struct fault *f);
+/* For a server that forks for each request. Verifies the member log that its children have last
+ * received, so that the next ones inherit the result. It does not wait for tracd. */
+void query_prepare_fork(const char *home);
 /* From now on, this process trusts tracd for nothing. */
 void query_verify_in_full(void);
 /* Takes step 3. Of the request, only the choice of texts counts. */
