@@ -330,6 +330,8 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 				  others));
 	if (json_is_true(json_object_get(j, "may_join_namesakes")))
 		ui_note(v, UI_WARN, "", certificate_namesakes_advice());
+	if (json_is_true(json_object_get(j, "compressed")))
+		html(v, "<p>%s</p>\n", certificate_compression_note());
 	if (json_is_true(json_object_get(j, "lacks_reuse_section")))
 		html(v, "<p class=\"note warn\">%s</p>\n",
 		     _("The certificate lacks the section on reuse under décret n° 2023-266, "

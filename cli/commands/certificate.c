@@ -322,6 +322,8 @@ static void print_files(const struct context *c, const struct certificate *made)
 				    : _("%s: the signed certificate\n"
 					"%s: its proof file, to send with it\n"),
 		made->pdf_path, made->bundle_path);
+	if (made->is_compressed)
+		said_print(c->out, "  ", certificate_compression_note());
 	if (made->replaces)
 		said_print(c->out, "  ",
 			   _("the new PDF and its proof file replace earlier ones. "
@@ -418,6 +420,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		.with_reports = given(a, "reports"),
 		.accepts_no_hub = given(a, "here"),
 		.accepts_unsigned = given(a, "pending"),
+		.shows_progress = !c->quiet && !c->json,
 	};
 	struct certificate made;
 	warn_unrecorded(c);
@@ -488,7 +491,8 @@ const struct verb verb_certificate = {
 		"A line for each device follows. For a device given to a household, the line\n"
 		"shows the month and the type of hand-over, such as a donation.\n\n"
 		"Select a donor, a lot or serial numbers. If the workshop has only one donor,\n"
-		"that donor is the default.\n\n"
+		"that donor is the default. A certificate covers at most 65,536 events,\n"
+		"and a list at most 1,000 devices.\n\n"
 		"Examples:\n"
 		"  trac certificate --donor \"Mairie de Muret\" --year 2026\n"
 		"  trac certificate 5CD1234XYZ -o certificate.pdf"),
@@ -508,7 +512,7 @@ const struct verb verb_certificate = {
 		" \"disputed\": [serial], \"handed_over\": N (as in the indicator I03t),\n"
 		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
 		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
-		" \"may_join_namesakes\": bool,\n"
+		" \"may_join_namesakes\": bool, \"compressed\": bool (its proof; needs 1.6),\n"
 		" \"lacks_reuse_section\": bool (a public donor's name stood for a list of "
 		"devices),\n"
 		" \"replaces\": bool (files made before),\n " REACH_JSON ",\n " ATTESTED_JSON "}",

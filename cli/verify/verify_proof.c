@@ -237,8 +237,13 @@ static int verify_pages(struct context *c, const struct arguments *a, struct spa
 		 const struct verifier *authority, struct fault *f)
 {
 	const struct certificate_files files = {
-		.bytes = file, .pdf = a->operand[0], .bundle = given(a, "bundle"),
-		.authority = authority, .find_signer = find_signer, .french = c->french,
+		.bytes = file,
+		.pdf = a->operand[0],
+		.bundle = given(a, "bundle"),
+		.authority = authority,
+		.find_signer = find_signer,
+		.french = c->french,
+		.shows_progress = !c->quiet && !c->json,
 	};
 	struct verified_certificate k;
 	int rc = certificate_verify(&files, &k, f);

@@ -84,6 +84,7 @@ struct certificate_request {
 	bool french;
 	bool with_annex, with_workbook, with_glpi, with_reports;
 	bool accepts_no_hub, accepts_unsigned;
+	bool shows_progress;
 };
 
 /* The files for GLPI's Data Injection plugin. An empty cell would erase the donor's value, so each
@@ -106,7 +107,7 @@ struct certificate {
 	const struct completeness *attested;
 	const char *subject; /* the donor, the lot or the list */
 	uint64_t stock;      /* 0 if it was not specified */
-	bool has_name, has_rate, embeds_bundle;
+	bool has_name, has_rate, embeds_bundle, is_compressed;
 	bool lacks_reuse_section;  /* A public donor's year had to be certified as a list. */
 	bool may_join_namesakes;   /* See certificate_namesakes_advice(). */
 	bool replaces;             /* Earlier files were overwritten. */
@@ -125,6 +126,7 @@ void certificate_clear(struct certificate *c);
 /* Returns a new object with the keys of `trac certificate --json`. */
 json_t *certificate_json(const struct certificate *c);
 const char *certificate_namesakes_advice(void);
+const char *certificate_compression_note(void);
 /* Returns true if the device is only assumed to be one that was announced under another number. */
 bool certificate_assumes_pair(const struct donation *p, const struct donor_device *d);
 
@@ -139,6 +141,7 @@ struct certificate_files {
 	const struct member *(*find_signer)(const struct registry *r, const char *origin,
 					    struct span note, struct fault *f);
 	bool french; /* the language to restore after the pages were drawn in theirs */
+	bool shows_progress;
 };
 
 enum proof_match {

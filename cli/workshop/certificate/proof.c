@@ -186,16 +186,21 @@ static void list_receipt(const struct donation *p, struct buffer *pdf)
 		write_format(pdf, "%% device -\n");
 }
 
+/* Appends the lines that follow the pages. */
+static void add_parameters(const struct proof_work *w, struct buffer *pdf)
+{
+	proof_shape_add(pdf, &w->frame);
+	if (w->proof.receipt)
+		list_receipt(&w->proof, pdf);
+	proof_summary_write(&w->proof, w->frame.attested.device_count, pdf);
+}
+
 /* Has tracd sign the hashes of both files and appends the note to the PDF. */
 static int sign(struct proof_work *w, struct fault *f)
 {
 	struct hash document;
 	Trac__ProofRequest proof = TRAC__PROOF_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
-	proof_shape_add(&w->pdf, &w->frame);
-	if (w->proof.receipt)
-		list_receipt(&w->proof, &w->pdf);
-	proof_summary_write(&w->proof, w->frame.attested.device_count, &w->pdf);
 	hash_bytes(w->pdf.data, w->pdf.used, &document);
 	proof.has_document_sha256 = proof.has_bundle_sha256 = proof.has_year = true;
 	proof.document_sha256 = (ProtobufCBinaryData){ HASH_SIZE, document.b };
@@ -290,11 +295,6 @@ static int check_verifiable(const struct view *v, const char *issuer, struct fau
 static int check_proved(const struct proof_work *w, struct fault *f)
 {
 	const struct view *v = &w->query.view;
-	if (v->bundle.message->cut)
-		return fault_set(f, FAULT_LIMIT, "the donor %s has too many events for one "
-						 "certificate. Make several certificates, with "
-						 "--lot or --devices",
-						 w->proof.donor);
 	if (!w->proof.count && !w->proof.total.announced && !w->proof.loose_count)
 		return refuse_empty(w, f);
 	if (choice_check_complete(&w->choice, &w->proof, f) < 0)
@@ -409,21 +409,42 @@ static int fill_glpi(struct proof_work *w, struct fault *f)
 	return rc < 0 ? fault_set(f, FAULT_IO, "not enough memory for the file for GLPI") : 0;
 }
 
+/* Writes the document up to its signature, with the bundle in that form. */
+static int draw(struct proof_work *w, const struct buffer *bundle, enum embedding form,
+		struct fault *f)
+{
+	const bool fits = bundle->used <= PROOF_EMBEDDED_MAX;
+	w->frame.embedded = (struct span){ bundle->data, fits ? bundle->used : 0 };
+	w->frame.embedding = fits ? form : EMBEDDED_PLAIN;
+	buffer_reset(&w->pdf);
+	if (proof_page(&w->proof, &w->frame, &w->pdf, f) < 0)
+		return -1;
+	add_parameters(w, &w->pdf);
+	return 0;
+}
+
+static int draw_for_mail(struct proof_work *w, struct fault *f)
+{
+	const size_t signature_room = 2000, most = PROOF_UNCOMPRESSED_MAX - signature_room;
+	if (pdf_embedded_size(w->bundle.used) <= most) {
+		if (draw(w, &w->bundle, EMBEDDED_PLAIN, f) < 0)
+			return -1;
+		if (w->pdf.used <= most)
+			return 0;
+	}
+	if (!pdf_compress_bundle((struct span){ w->bundle.data, w->bundle.used }, &w->compressed))
+		return fault_set(f, FAULT_IO, "not enough memory");
+	return draw(w, &w->compressed, EMBEDDED_COMPRESSED, f);
+}
+
 /* Makes the files in memory. */
 static int proof_fill(struct proof_work *w, struct fault *f)
 {
-	buffer_init(&w->bundle, BUNDLE_WIDE_BYTES_MAX);
 	if (query_write_bundle(&w->query, &w->bundle, f) < 0)
 		return -1;
-	const struct span bundle = { w->bundle.data, w->bundle.used };
-	w->frame.title = title_of(w);
-	w->frame.proved = &w->query.view.bundle;
-	w->frame.view = &w->query.view;
-	w->frame.choice = w->choice.choice;
-	if (bundle.size <= PROOF_EMBEDDED_MAX)
-		w->frame.embedded = bundle;
-	hash_bytes(bundle.data, bundle.size, &w->frame.bundle);
-	if (proof_find_waiting(w, f) < 0 || proof_page(&w->proof, &w->frame, &w->pdf, f) < 0
+	w->frame.shows_progress = w->request->shows_progress;
+	hash_bytes(w->bundle.data, w->bundle.used, &w->frame.bundle);
+	if (proof_find_waiting(w, f) < 0 || draw_for_mail(w, f) < 0
 	    || (w->request->with_glpi && fill_glpi(w, f) < 0))
 		return -1;
 	return w->request->with_workbook ? proof_book(&w->proof, &w->frame, &w->book, f) : 0;
@@ -494,7 +515,7 @@ static bool replace_bundle(struct proof_work *w, struct buffer *bundle)
 
 /* tracd finds a lot by its name. The donor gets the bundle, so the events of other lots of that
  * name are removed from it, unless a finding depends on them. */
-int proof_look_up(struct proof_work *w, struct fault *f)
+static int fetch_narrowly(struct proof_work *w, struct fault *f)
 {
 	struct buffer narrow;
 	buffer_init(&narrow, BUNDLE_WIDE_BYTES_MAX);
@@ -504,6 +525,68 @@ int proof_look_up(struct proof_work *w, struct fault *f)
 	    || !proof_narrow(&w->query.view, &w->proof, &narrow) || replace_bundle(w, &narrow))
 		return 0;
 	return fetch_devices(w, f);
+}
+
+/* Estimates the size of the pages from those of a sample of the devices. */
+static size_t estimate_pages(const struct proof_work *w)
+{
+	enum { SAMPLE = 100, DEVICES_MIN = 4000 };
+	struct donation sample = w->proof;
+	struct buffer pages = { .max = PDF_BYTES_MAX };
+	struct fault ignored; /* The real pages have the same fault. */
+	if (w->proof.count < DEVICES_MIN)
+		return 0;
+	sample.device = calloc(SAMPLE, sizeof *sample.device);
+	sample.absent = sample.loose_count = 0;
+	for (sample.count = 0; sample.count < SAMPLE; sample.count++)
+		sample.device[sample.count] =
+			w->proof.device[(size_t)sample.count * w->proof.count / SAMPLE];
+	proof_page(&sample, &w->frame, &pages, &ignored);
+	size_t size = pages.used;
+	sample.count = 0;
+	buffer_reset(&pages);
+	proof_page(&sample, &w->frame, &pages, &ignored);
+	size = size > pages.used ? (size - pages.used) / SAMPLE * w->proof.count : 0;
+	buffer_clear(&pages);
+	free(sample.device);
+	return size;
+}
+
+static int check_limits(const struct proof_work *w, struct fault *f)
+{
+	struct buffer parameters = { .max = SHAPE_BYTES_MAX };
+	if (w->query.view.bundle.message->cut)
+		return fault_set(f, FAULT_LIMIT,
+				 "the donor %s has too many events for one "
+				 "certificate. Make several certificates, with "
+				 "--lot or --devices",
+				 w->proof.donor);
+	add_parameters(w, &parameters);
+	const bool has_too_many_texts = parameters.failed;
+	buffer_clear(&parameters);
+	if (has_too_many_texts)
+		return fault_set(f, FAULT_LIMIT,
+				 "these %u devices have too many inventory numbers and other texts "
+				 "for one certificate. Make a certificate for each lot",
+				 w->proof.count);
+	if (estimate_pages(w) > (size_t)PDF_BYTES_MAX)
+		return fault_set(f, FAULT_LIMIT,
+				 "these %u devices would make a certificate of more than %d MiB. "
+				 "Omit the annex, or make a certificate for each lot",
+				 w->proof.count, PDF_BYTES_MAX >> 20);
+	return 0;
+}
+
+/* The limits are checked here, before any question, attestation or page. */
+int proof_look_up(struct proof_work *w, struct fault *f)
+{
+	if (fetch_narrowly(w, f) < 0)
+		return -1;
+	w->frame.title = title_of(w);
+	w->frame.proved = &w->query.view.bundle;
+	w->frame.view = &w->query.view;
+	w->frame.choice = w->choice.choice;
+	return check_limits(w, f);
 }
 
 /* tracd signs an event a moment after it has acknowledged it, and a script may be faster. */

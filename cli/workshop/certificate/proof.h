@@ -6,6 +6,7 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/documents/pdf.h"
+#include "cli/workshop/documents/signature.h"
 #include "proto/donation/donation.h"
 #include "proto/indicators/indicators.h"
 #include "proto/note/attest.h"
@@ -27,6 +28,8 @@ struct proof_frame {
 	int64_t made_ms;                   /* by the clock on the wall */
 	struct hash bundle;
 	struct span embedded;              /* borrowed; the bundle to embed, or empty */
+	enum embedding embedding;          /* the form of `embedded` */
+	bool shows_progress;
 	/* What devices usually weigh, by type; grams 0: not known. */
 	struct weight usual[WEIGHED_TYPES];
 	const char *pages;                 /* borrowed; address of a hub's pages; NULL: none */
@@ -128,6 +131,8 @@ void trouble_put_all(struct pdf *pdf, const struct donation *p, bool french);
 
 /* --- proof_shape.c --- */
 
+/* A list of LOOKUP_LIST_MAX devices with the longest names, and two texts of each. */
+#define SHAPE_BYTES_MAX (LOOKUP_LIST_MAX * 4 * (TEXT_MAX + 32) + 4096)
 /* Appends what shaped the document as comment lines, which PDF readers ignore. */
 void proof_shape_add(struct buffer *pdf, const struct proof_frame *by);
 /* Returns where these lines begin, or the size of a document without them. */
@@ -157,6 +162,9 @@ void proof_note_add(struct buffer *pdf, struct span note);
 /* Splits a file of any version into the signed bytes and the note, and appends them. */
 int proof_note_find(struct span file, struct buffer *document, struct buffer *note,
 		    struct fault *f);
+/* Mail servers often refuse 10 MB, and encoding adds a third. A certificate that would be larger
+ * has a compressed bundle, which verifiers before version 1.6 cannot read. */
+#define PROOF_UNCOMPRESSED_MAX 7000000
 /* A larger bundle would not fit in the PDF, and stays a separate file. */
 #define PROOF_EMBEDDED_MAX ((size_t)32 << 20)
 

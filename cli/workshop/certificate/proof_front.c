@@ -273,6 +273,11 @@ static void add_signers(const struct donation *p, const struct proof_frame *by, 
 			  "cosigns them."));
 }
 
+const char *certificate_compression_note(void)
+{
+	return _("The proof in the PDF is compressed, so verifying it needs tracd 1.6 or later.");
+}
+
 static void add_instructions(const struct proof_frame *by, struct buffer *out)
 {
 	const struct member *authority = registry_member(by->proved->registry, 0);
@@ -283,6 +288,8 @@ static void add_instructions(const struct proof_frame *by, struct buffer *out)
 			? _("Only the PDF file is signed, not a printout. The file contains its proof.")
 			: _("Only the PDF file is signed, not a printout. Keep the PDF with the .bundle "
 			    "file that came with it."));
+	if (by->embedding == EMBEDDED_COMPRESSED)
+		write_format(out, "%s\n", certificate_compression_note());
 	if (by->pages)
 		write_format(
 			out,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/core/output/lang.h"
+#include "cli/core/output/progress.h"
 #include "cli/core/wording/erasure_text.h"
 #include "cli/workshop/certificate/proof.h"
 #include "cli/workshop/documents/signature.h"
@@ -119,8 +120,20 @@ static struct sorted_line *sort_lines(const struct donation *p)
 	return all;
 }
 
-static int put_lines(struct pdf *pdf, const struct donation *p, bool fr, struct fault *f)
+/* Fewer devices take less than a fifth of a second. */
+#define PROGRESS_DEVICES_MIN 500
+
+static void start_progress(struct progress *progress, const char *what, const struct donation *p,
+			   const struct proof_frame *by)
 {
+	progress_start(progress, what, by->shows_progress && p->count >= PROGRESS_DEVICES_MIN);
+}
+
+static int put_lines(struct pdf *pdf, const struct donation *p, const struct proof_frame *by,
+		     struct fault *f)
+{
+	const bool fr = by->french;
+	struct progress progress;
 	const struct pdf_column column[] = {
 		{ _("Inventory"), 22 }, { _("Serial"), 24 }, { _("Device"), 38 },
 		{ _("Disks"), 48 },     { _("Fate"), 38 },   { NULL, 0 },
@@ -134,7 +147,9 @@ static int put_lines(struct pdf *pdf, const struct donation *p, bool fr, struct 
 	}
 	pdf_heading(pdf, _("Device by device"));
 	pdf_table(pdf, column);
+	start_progress(&progress, _("Device by device"), p, by);
 	for (unsigned i = 0; i < p->count + p->absent; i++) {
+		progress_update(&progress, i, p->count + p->absent, i);
 		proof_line(p, sorted[i].device, fr, line);
 		for (unsigned c = 0; c < PROOF_CELLS; c++)
 			cell[c] = line->cell[c];
@@ -146,6 +161,7 @@ static int put_lines(struct pdf *pdf, const struct donation *p, bool fr, struct 
 		else
 			pdf_row(pdf, cell);
 	}
+	progress_end(&progress);
 	pdf_table_end(pdf);
 	free(sorted);
 	free(line);
@@ -345,10 +361,15 @@ static void put_logs(struct pdf *pdf, const struct proof_frame *by)
 
 static void put_annex(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
+	struct progress progress;
 	pdf_page(pdf);
 	pdf_heading(pdf, _("Annex: device by device"));
-	for (unsigned i = 0; i < p->count; i++)
+	start_progress(&progress, _("Annex: device by device"), p, by);
+	for (unsigned i = 0; i < p->count; i++) {
+		progress_update(&progress, i, p->count, i);
 		put_device(pdf, p, i, by->french);
+	}
+	progress_end(&progress);
 	put_logs(pdf, by);
 }
 
@@ -389,7 +410,7 @@ int proof_page(const struct donation *p, const struct proof_frame *by, struct bu
 	if (p->loose_count)
 		put_disks(pdf, p, by->french);
 	if (rc == 0 && (p->count || p->absent))
-		rc = put_lines(pdf, p, by->french, f);
+		rc = put_lines(pdf, p, by, f);
 	proof_put_weights(pdf, p, by);
 	put_signatures(pdf, p, by);
 	if (by->annex)
@@ -397,7 +418,7 @@ int proof_page(const struct donation *p, const struct proof_frame *by, struct bu
 	if (rc == 0)
 		rc = pdf_finish(pdf, foot, out, f);
 	if (rc == 0)
-		pdf_embed_bundle(out, by->embedded);
+		pdf_embed_bundle(out, by->embedded, by->embedding);
 	pdf_destroy(pdf);
 	return rc;
 }

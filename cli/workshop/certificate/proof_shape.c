@@ -39,8 +39,6 @@
 #define OURS TRAC_VERSION " words 32"
 /* Documents with a lower number chose their devices by other rules (struct donor_choice). */
 #define WORDS_OF_RULES 28
-/* A list of LOOKUP_LIST_MAX devices with the longest names, and two texts of each. */
-#define SHAPE_BYTES_MAX (LOOKUP_LIST_MAX * 4 * (TEXT_MAX + 32) + 4096)
 
 /* libharu writes the pixels of a readable PDF as they are. */
 static void put_logo(const struct buffer *pdf, const struct picture *logo, struct buffer *out)

@@ -20,7 +20,7 @@ struct proof_work {
 	bool keeps_other_lots;               /* in the bundle: proof_narrow() is not used */
 	bool lacks_other_years;              /* of its donor, so no hub can attest the bundle */
 	bool replaces;                       /* files that were made before */
-	struct buffer bundle, pdf, note;
+	struct buffer bundle, compressed, pdf, note;
 	struct buffer book, glpi[GLPI_FILES]; /* empty unless asked for */
 	unsigned glpi_left;                  /* devices that are not in glpi, for a person */
 	char waiting_names[2048];            /* for the frame */

@@ -106,6 +106,7 @@ json_t *certificate_json(const struct certificate *c)
 	json_object_set_new(all, "year_unknown", lacking_json(p));
 	json_object_set_new(all, "waiting_rows", json_integer(w->frame.waiting));
 	json_object_set_new(all, "replaces", json_boolean(w->replaces));
+	json_object_set_new(all, "compressed", json_boolean(c->is_compressed));
 	json_object_set_new(all, "lacks_reuse_section", json_boolean(lacks_reuse_section(w)));
 	json_object_set_new(all, "may_join_namesakes", json_boolean(c->may_join_namesakes));
 	reach_json(&w->query.view.reach, all);
@@ -151,6 +152,7 @@ static void fill_result(struct proof_work *w, struct certificate *out)
 		.has_rate = w->frame.stock && w->proof.total.under_decree && !choice->lot
 			    && !choice->device_count && !choice->receipt,
 		.embeds_bundle = w->frame.embedded.size,
+		.is_compressed = w->frame.embedding == EMBEDDED_COMPRESSED,
 		.lacks_reuse_section = lacks_reuse_section(w),
 		.may_join_namesakes = may_join_namesakes(w),
 		.replaces = w->replaces,
@@ -221,6 +223,8 @@ int certificate_make(const struct certificate_request *r, struct certificate *ou
 		return fault_set(f, FAULT_IO, "not enough memory");
 	w->request = r;
 	w->home = r->home;
+	buffer_init(&w->bundle, BUNDLE_WIDE_BYTES_MAX);
+	buffer_init(&w->compressed, 2 * (size_t)BUNDLE_WIDE_BYTES_MAX);
 	buffer_init(&w->pdf, PDF_BYTES_MAX);
 	buffer_init(&w->note, NOTE_BYTES_MAX);
 	buffer_init(&w->book, BOOK_BYTES_MAX);
@@ -242,6 +246,7 @@ void certificate_clear(struct certificate *c)
 	donor_clear(&w->proof);
 	query_clear(&w->query);
 	buffer_clear(&w->bundle);
+	buffer_clear(&w->compressed);
 	buffer_clear(&w->pdf);
 	buffer_clear(&w->note);
 	buffer_clear(&w->book);

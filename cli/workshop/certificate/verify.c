@@ -17,6 +17,7 @@ struct verification {
 	bool is_embedded;       /* The PDF contains the bundle. */
 	struct buffer document; /* the signed bytes of the PDF */
 	struct buffer note, bundle_bytes;
+	struct buffer compressed; /* the embedded bundle, if it has that form */
 	struct attest attest;
 	const struct member *author; /* borrowed from the query */
 	struct query query;
@@ -109,8 +110,11 @@ static int check_pages(struct verification *k, struct fault *f)
 	struct proof_frame *by = &k->shape.frame;
 	const struct span document = span_of(&k->document);
 	const int shaped = select_devices(k, f) < 0 ? -1 : k->shaped;
-	if (k->is_embedded)
-		by->embedded = span_of(&k->bundle_bytes);
+	if (k->is_embedded) {
+		by->embedding = k->compressed.used ? EMBEDDED_COMPRESSED : EMBEDDED_PLAIN;
+		by->embedded = span_of(k->compressed.used ? &k->compressed : &k->bundle_bytes);
+	}
+	by->shows_progress = k->files.shows_progress;
 	by->network = registry_network(k->query.view.bundle.registry);
 	by->member = k->author->name;
 	by->title = *k->author->title ? k->author->title : k->author->name;
@@ -153,12 +157,20 @@ static int check_network(const struct attest *a, const struct verifier *authorit
 			 safe(network));
 }
 
+static bool extract_bundle(struct verification *k)
+{
+	if (pdf_extract_bundle(span_of(&k->document), EMBEDDED_COMPRESSED, &k->compressed))
+		return pdf_expand_bundle(span_of(&k->compressed), &k->bundle_bytes);
+	buffer_clear(&k->compressed);
+	return pdf_extract_bundle(span_of(&k->document), EMBEDDED_PLAIN, &k->bundle_bytes);
+}
+
 /* Reads the bundle in the PDF if the signature names it, and otherwise the separate file. */
 static int read_bundle(struct verification *k, const struct attest *a, struct fault *f)
 {
 	struct fault ignored;
 	const char *pdf = k->files.pdf;
-	k->is_embedded = pdf_extract_bundle(span_of(&k->document), &k->bundle_bytes)
+	k->is_embedded = extract_bundle(k)
 			 && check_bundle(pdf, pdf, span_of(&k->bundle_bytes), a, &ignored) == 0;
 	if (k->is_embedded && !k->files.bundle) {
 		k->bundle = k->files.pdf;
@@ -221,6 +233,7 @@ static int open_signed(const struct certificate_files *files, struct verified_ce
 	buffer_init(&k->document, BUNDLE_WIDE_BYTES_MAX + PDF_BYTES_MAX);
 	buffer_init(&k->note, NOTE_BYTES_MAX);
 	buffer_init(&k->bundle_bytes, BUNDLE_WIDE_BYTES_MAX);
+	buffer_init(&k->compressed, PDF_BYTES_MAX);
 	if (size > 4 && !strcmp(files->pdf + size - 4, ".pdf"))
 		size -= 4;
 	if (!files->bundle
@@ -266,6 +279,7 @@ void certificate_verified_clear(struct verified_certificate *v)
 	buffer_clear(&k->document);
 	buffer_clear(&k->note);
 	buffer_clear(&k->bundle_bytes);
+	buffer_clear(&k->compressed);
 	free(k);
 	v->work = NULL;
 }

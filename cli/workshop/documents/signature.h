@@ -11,10 +11,20 @@
 #include "proto/base/bytes.h"
 #include "proto/tree/tree.h"
 
-/* Adds a bundle to a finished PDF. Sets pdf->failed if memory is short. */
-void pdf_embed_bundle(struct buffer *pdf, struct span bundle);
-/* Appends the embedded bundle to out. Returns false if it is missing or malformed. */
-bool pdf_extract_bundle(struct span document, struct buffer *out);
+enum embedding { EMBEDDED_PLAIN, EMBEDDED_COMPRESSED };
+
+/* Adds a bundle to a finished PDF. It must already be in that form. Sets pdf->failed if memory is
+ * short. */
+void pdf_embed_bundle(struct buffer *pdf, struct span bundle, enum embedding form);
+/* Returns about how many bytes this adds to the PDF. */
+size_t pdf_embedded_size(size_t bundle_size);
+/* Appends the embedded bundle to out, without expanding it. Returns false if it is missing,
+ * malformed, or in another form. */
+bool pdf_extract_bundle(struct span document, enum embedding form, struct buffer *out);
+/* These append a bundle in the other form, and return false if it exceeds out->max. The second one
+ * also does if the input is not exactly one zlib stream. */
+bool pdf_compress_bundle(struct span bundle, struct buffer *out);
+bool pdf_expand_bundle(struct span compressed, struct buffer *out);
 
 /* Sets pdf->failed if memory is short. */
 void pdf_signature_add(struct buffer *pdf, struct span note, struct span members);

@@ -38,6 +38,7 @@ const TIME = "([0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z)";
 const HASH = "sha256:([0-9a-f]{64})";
 
 const MARK = "tracd proof of reuse v1\n", BUNDLE_MARK = "% tracd bundle v1\n";
+const COMPRESSED_MARK = "% tracd bundle v1 zlib\n";
 const RECEIPT_MARK = "tracd receipt v1\n";
 const TRAILER = /\nstartxref\n[0-9]{0,46}\n%%EOF\n$/;
 
@@ -64,12 +65,41 @@ function splitCertificate(bytes) {
 }
 
 /* Returns the bundle in the PDF (cli/workshop/documents/signature.h) as a list of no or one file. */
-function embeddedFiles(document) {
+function embeddedFiles(document, mark = BUNDLE_MARK)
+{
 	const text = new TextDecoder("latin1").decode(document);
-	const start = text.indexOf(BUNDLE_MARK + "% "), end = text.indexOf("\nstartxref", start);
-	const bytes = start >= 0 && end >= 0 &&
-		base64(text.slice(start + BUNDLE_MARK.length + 2, end).replaceAll("\n% ", ""));
+	const start = text.indexOf(mark + "% "), end = text.indexOf("\nstartxref", start);
+	const bytes = start >= 0 && end >= 0
+		      && base64(text.slice(start + mark.length + 2, end).replaceAll("\n% ", ""));
 	return bytes ? [{ bytes, start, end: end + 1 }] : [];
+}
+
+/* Returns a list of no or one file: none if the stream is invalid, or expands beyond the limit of a bundle. */
+async function expandedFiles(bytes)
+{
+	const reader = new Blob([ bytes ])
+			       .stream()
+			       .pipeThrough(new DecompressionStream("deflate"))
+			       .getReader();
+	const pieces = [];
+	try {
+		for (let size = 0; size <= BUNDLE_BYTES_MAX; size += pieces.at(-1).length) {
+			const { done, value } = await reader.read();
+			if (done)
+				return [ { bytes : joinBytes(...pieces) } ];
+			pieces.push(value);
+		}
+		await reader.cancel();
+	} catch {
+		/* The caller then asks for the separate file. */
+	}
+	return [];
+}
+
+async function certificateBundles(document)
+{
+	const [compressed] = embeddedFiles(document, COMPRESSED_MARK);
+	return compressed ? expandedFiles(compressed.bytes) : embeddedFiles(document);
 }
 
 async function openCertificate(file, files, authority, progress) {
@@ -81,7 +111,8 @@ async function openCertificate(file, files, authority, progress) {
 		throw damaged("PDF");
 	if (hex(await sha256(document)) !== hash)
 		throw forged("PDF");
-	const bundle = await findByHash(files.every(isCertificate) ? embeddedFiles(document) : files, bundleHash);
+	const candidates = files.every(isCertificate) ? await certificateBundles(document) : files;
+	const bundle = await findByHash(candidates, bundleHash);
 	const others = files.filter((other) => other !== file).map((other) => `« ${other.name} »`);
 	if (!bundle)
 		throw new Refusal(others.length ? words.unfit(others.join(", ")) : words.noBundle, words.incomplete);
