@@ -18,7 +18,7 @@ void grammar_list_options(const struct verb *v, struct option_row out[GRAMMAR_OP
 /* Writes the values of --format, such as "text, json, csv". Returns `out`. */
 const char *grammar_list_formats(const struct verb *v, char out[GRAMMAR_FORMATS_SIZE]);
 
-/* Returns true if the word alone selects its option: a period, or a value that the command lists. */
+/* Returns true if the word alone selects its option: a period, or a listed value. */
 bool grammar_is_value(const struct verb *v, const char *word);
 /* Converts the shared options in `a` to the command's own. Sets *redirect to the file that receives
  * the printed output, or to NULL. Operands are reordered, but argv keeps its meaning. */

@@ -410,7 +410,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (!v && print_family(c, word))
 		return 0;
 	if (!v && (action_typed(word) || kind_by_name(word)))
-		return verb_record.explain(c, word, f);
+		return verb_find(c, 1, (char *[]){ "record" }, &words)->explain(c, word, f);
 	if (!v)
 		return verb_refuse(c, 1, a->operand, f);
 	if (v->explain)

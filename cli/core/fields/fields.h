@@ -17,7 +17,7 @@
 struct fields {
 	unsigned count, room;
 	struct field { char *name, *value; } *at;   /* owned */
-	/* Owned, or NULL: the fields that the source has a place for, but leaves without a value. */
+	/* Owned, or NULL: the fields that the source names, but leaves without a value. */
 	struct fields *empty;
 };
 

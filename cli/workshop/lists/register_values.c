@@ -194,7 +194,7 @@ static const char *make_key(const char *field, const char *cell, char key[KEY_SI
 	return key;
 }
 
-/* Writes the key of a question. A terminal shows it unchanged, so that it can be copied to a map. */
+/* Writes the key of a question. A terminal shows it unchanged, so it can be copied to a map. */
 static const char *make_shown_key(const char *field, const char *cell, char key[SHOWN_KEY_SIZE])
 {
 	size_t used = (size_t)snprintf(key, SHOWN_KEY_SIZE, "%s:", field);

@@ -35,8 +35,8 @@ for action in wiped reset repaired disk_destroyed tested; do
 	done
 done
 refused 65 'line 1' stream "{\"kind\": \"tested\", \"serial\": \"$PC\", \"failed\": null}"
-refused 65 'line 1' stream "{\"kind\": \"tested\", \"serial\": \"$PC\", \"grid\": \"general\",
-	\"grid_version\": 1, \"results\": [{\"function\": \"power\", \"result\": null}]}"
+refused 65 'result' stream "$(jq -cn --arg pc $PC '{kind: "tested", serial: $pc, grid: "general",
+	grid_version: 1, functions_expected: 1, results: [{function: "power", result: null}]}')"
 for action in wiped repaired; do
 	printf 'serial,date,result\n%s,%s,\n' $PC "$(day 2)" >"$WORK/list.csv"
 	trac shop import --kind $action "$WORK/list.csv" </dev/null || true
@@ -50,7 +50,8 @@ api 422 POST /events "[$object]"
 jq -e '.field == "result"' "$WORK/out" || fail "the API names no field: $(<"$WORK/out")"
 
 say "an action without a result may leave the place empty"
-refused 65 'line 5: result is empty' sheet serial,action,date,result "5CG2000AA1,received,$(day 1)," \
+refused 65 'line 5: result is empty' sheet serial,action,date,result \
+	"5CG2000AA1,received,$(day 1)," \
 	"5CG2000AA1,wiped,$(day 2),success" "5CG3000AA1,received,$(day 1)," \
 	"5CG3000AA1,wiped,$(day 2)," "5CG2000AA1,given,$(day 3),"
 field_is shop own_size $((size + 4)) || fail "the other rows were not recorded"
