@@ -178,8 +178,19 @@ static bool read_step(const char *name, const char *value, struct request_step *
 /* This range uses the index of the names: '0' follows '/'. */
 #define OF_REQUEST "name > 'request/' || ?1 || '/' AND name < 'request/' || ?1 || '0'"
 
-/* Reads the code and the steps. Only a hand-over to the household changes a final state, and of
- * several, the earliest meets the request. */
+void request_apply_step(struct request *r, const struct request_step *step)
+{
+	if (step->device_type)
+		r->first = *step;
+	if (step->device_type && r->last.time_ms)
+		return;
+	if (r->last.state < REQUEST_MET
+	    || (step->state == REQUEST_MET
+		&& (r->last.state > REQUEST_MET || step->time_ms < r->last.time_ms)))
+		r->last = *step;
+}
+
+/* Reads the code and the steps. */
 static int read_steps(struct private_db *db, const char *code, struct request *out, struct fault *f)
 {
 	struct request_step step;
@@ -192,14 +203,8 @@ static int read_steps(struct private_db *db, const char *code, struct request *o
 		   "' || substr(step.name, -32)) ORDER BY +rowid",
 		   SQL_ARGS(sql_text(code)));
 	while (sql_next(&r)) {
-		if (!read_step(sql_column_text(&r, 0), sql_column_text(&r, 1), &step))
-			continue;
-		if (step.device_type)
-			out->first = step;
-		if (out->last.state < REQUEST_MET
-		    || (step.state == REQUEST_MET
-			&& (out->last.state > REQUEST_MET || step.time_ms < out->last.time_ms)))
-			out->last = step.device_type && out->last.time_ms ? out->last : step;
+		if (read_step(sql_column_text(&r, 0), sql_column_text(&r, 1), &step))
+			request_apply_step(out, &step);
 	}
 	return sql_finish(&r, f) < 0 ? -1 : out->first.device_type != 0;
 }

@@ -67,6 +67,9 @@ struct requests {
 
 /* Reads the step that an event adds. Returns the request that it names, or NULL. */
 const char *request_read_step(const Trac__Event *e, struct request_step *out);
+/* Updates a request with its next step. Only a hand-over to the household changes a final state,
+ * and of several, the earliest meets the request. */
+void request_apply_step(struct request *r, const struct request_step *step);
 /* Writes the code for the field `need` of an event: the text itself if it is a code, or a hash. */
 void request_code(const char *need, char out[REQUEST_CODE_SIZE]);
 

@@ -25,6 +25,7 @@ DEVICES = [f'5CG{n * 7919:06}XY' for n in range(1, 13)]
 NEEDS = [f'n-7f3a9c{n:02}' for n in range(12)]
 RECORDS = 170
 HOUSEHOLD = {'recipient_type': 'final_user', 'public': 'low_income', 'department': '31'}
+RETRIED_WIPE = [{'kind': 'wiped', 'result': 'failure'}, {'kind': 'wiped'}]
 
 
 def choose_step(chance):
@@ -65,6 +66,8 @@ def generate(seed, is_list):
         elif 'maker' not in record and chance.random() < 0.2:
             record['note'] = f'remark {number}'
         records.append(record)
+    if not is_list:  # A batch builds these pairs within a millisecond.
+        records += [step | {'serial': device} for device in DEVICES for step in RETRIED_WIPE]
     return records
 
 

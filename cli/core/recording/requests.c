@@ -83,12 +83,10 @@ static void add_step(const struct batch *b, unsigned position, const char *code,
 	Trac__Event *e = event_open(batch_event(b, position), &ignored);
 	const bool has_step = e && request_read_step(e, &step);
 	unpack_free(e);
-	if (has_step && !*r->code && step.device_type) {
+	if (has_step && !*r->code && step.device_type)
 		snprintf(r->code, sizeof r->code, "%s", code);
-		r->first = step;
-	}
 	if (has_step && *r->code)
-		r->last = step;
+		request_apply_step(r, &step);
 }
 
 int batch_find_request(struct batch *b, const char *need, struct request *out, struct fault *f)

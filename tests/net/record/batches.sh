@@ -6,4 +6,4 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash
 . tests/environment.bash
-tests/world/batches.py "${BUILD:-build}/bin" "${SEED:-1}"
+tests/world/batches.py "${BUILD:-build}/bin" "${SEED:-5}"
