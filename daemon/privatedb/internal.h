@@ -74,6 +74,11 @@ int private_data_store(struct private_db *db, const uint8_t event[EVENT_ID_SIZE]
 		       const Trac__PrivateData *data, struct fault *f);
 int placements_follow_correction(struct privatedb *self, const Trac__Event *correction,
 				 struct fault *f);
+/* Deletes the name of a hand-over's recipient from the reservations of its device. If it
+ * names nobody, deletes all their names. */
+int reservations_forget(struct private_db *db, const Trac__Event *typed, struct fault *f);
+/* Gives the name back if the undone event is a hand-over. An unreadable row is skipped. */
+int reservations_undo(struct privatedb *self, const uint8_t target[EVENT_ID_SIZE], struct fault *f);
 
 /* --- recipients.c --- */
 
@@ -113,8 +118,5 @@ int requests_forget_spelling(struct private_db *db, const Trac__Event *typed, co
 /* Removes the request from a hand-over that is about to be counted, unless it is the one that has
  * met this request. It sets the fault only if it fails. */
 void requests_drop_unmet(struct privatedb *self, Trac__Event *typed, struct fault *f);
-/* Deletes the name of a hand-over's recipient from the reservations of its device. If it
- * names nobody, deletes all their names. */
-int reservations_forget(struct private_db *db, const Trac__Event *typed, struct fault *f);
 
 #endif

@@ -1,8 +1,12 @@
-/* Stores the placement, the note and the household's commune that come with a new event. */
+/* Stores the placement, the note and the household's commune that come with a new event, and keeps
+ * placements in step with later events. */
 #include <stdio.h>
 #include <string.h>
 
 #include "daemon/privatedb/internal.h"
+#include "proto/event/keys.h"
+#include "proto/redaction/name.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/private/notes.h"
 #include "store/private/placements.h"
@@ -89,4 +93,62 @@ int placements_follow_correction(struct privatedb *self, const Trac__Event *corr
 		return -1;
 	unsaved_stage(self, TAG_UNPLACE, (struct span){ c->target.data, c->target.len });
 	return 0;
+}
+
+/*
+ * The name on a reservation is not encrypted, but that of a recipient is. A reservation therefore
+ * loses its name when the device is handed over to that person. All functions write in the
+ * transaction of privatedb_write().
+ */
+
+struct change {
+	struct private_db *db;
+	const char *recipient; /* may be NULL */
+	int rc;
+	struct fault *fault;
+};
+
+/* A reservation for "Mme Benali" is that of Nadia Benali. */
+static bool is_recipient(const void *recipient, const char *reserved_for)
+{
+	char word[NAME_FOLDED_SIZE];
+	name_longest_word(reserved_for, word);
+	return !recipient || name_occurs(recipient, word) || name_occurs(reserved_for, recipient);
+}
+
+static void drop_names(void *change, const struct ident *id)
+{
+	struct change *c = change;
+	if (c->rc == 0)
+		c->rc = placements_drop_names(c->db, id->value, is_recipient, c->recipient,
+					      c->fault);
+}
+
+int reservations_forget(struct private_db *db, const Trac__Event *typed, struct fault *f)
+{
+	struct change c = { db, recipient_name(typed), 0, f };
+	if (typed->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+		event_idents(typed, drop_names, &c);
+	return c.rc;
+}
+
+static void return_name(void *change, const struct ident *id)
+{
+	struct change *c = change;
+	if (c->rc == 0)
+		c->rc = placements_return_name(c->db, id->value, c->recipient, c->fault);
+}
+
+int reservations_undo(struct privatedb *self, const uint8_t target[EVENT_ID_SIZE], struct fault *f)
+{
+	Trac__Event *typed = NULL;
+	struct fault ignored;
+	recipients_read(self, target, &typed, NULL, &ignored);
+	struct change c = { NULL, typed ? recipient_name(typed) : NULL, 0, f };
+	if (c.recipient && !(c.db = privatedb_write(self, f)))
+		c.rc = -1;
+	if (c.db)
+		event_idents(typed, return_name, &c);
+	unpack_free(typed);
+	return c.rc;
 }

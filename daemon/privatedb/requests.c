@@ -1,4 +1,4 @@
-/* Keeps requests and reservations in step with the events. */
+/* Keeps requests for equipment (store/private/requests.h) in step with the events. */
 #include <string.h>
 
 #include "daemon/privatedb/internal.h"
@@ -8,10 +8,7 @@
 #include "proto/redaction/name.h"
 #include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
-#include "store/private/placements.h"
 #include "store/private/requests.h"
-
-/* Keeps the requests in the private database (store/private/requests.h) in step with the events. */
 
 bool requests_are_concerned(const Trac__Event *typed)
 {
@@ -118,66 +115,6 @@ void requests_drop_unmet(struct privatedb *self, Trac__Event *typed, struct faul
 		typed->made_available->need = NULL;
 	if (is_met < 0)
 		*f = why;
-}
-
-/*
- * The name on a reservation is not encrypted, but that of a recipient is. A reservation therefore
- * loses its name when the device is handed over to that person. All functions write in the
- * transaction of privatedb_write().
- */
-
-struct change {
-	struct private_db *db;
-	const char *recipient; /* may be NULL */
-	int rc;
-	struct fault *fault;
-};
-
-/* A reservation for "Mme Benali" is that of Nadia Benali. */
-static bool is_recipient(const void *recipient, const char *reserved_for)
-{
-	char word[NAME_FOLDED_SIZE];
-	name_longest_word(reserved_for, word);
-	return !recipient || name_occurs(recipient, word) || name_occurs(reserved_for, recipient);
-}
-
-static void drop_names(void *change, const struct ident *id)
-{
-	struct change *c = change;
-	if (c->rc == 0)
-		c->rc = placements_drop_names(c->db, id->value, is_recipient, c->recipient,
-					      c->fault);
-}
-
-int reservations_forget(struct private_db *db, const Trac__Event *typed, struct fault *f)
-{
-	struct change c = { db, recipient_name(typed), 0, f };
-	if (typed->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
-		event_idents(typed, drop_names, &c);
-	return c.rc;
-}
-
-static void return_name(void *change, const struct ident *id)
-{
-	struct change *c = change;
-	if (c->rc == 0)
-		c->rc = placements_return_name(c->db, id->value, c->recipient, c->fault);
-}
-
-/* Gives the name back if the undone event is a hand-over. An unreadable row is skipped. */
-static int reservations_undo(struct privatedb *self, const uint8_t target[EVENT_ID_SIZE],
-			     struct fault *f)
-{
-	Trac__Event *typed = NULL;
-	struct fault ignored;
-	recipients_read(self, target, &typed, NULL, &ignored);
-	struct change c = { NULL, typed ? recipient_name(typed) : NULL, 0, f };
-	if (c.recipient && !(c.db = privatedb_write(self, f)))
-		c.rc = -1;
-	if (c.db)
-		event_idents(typed, return_name, &c);
-	unpack_free(typed);
-	return c.rc;
 }
 
 /* --- corrections and returns --- */
