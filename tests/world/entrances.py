@@ -101,7 +101,7 @@ class Program(Entrance):
         events = [{'kind': KINDS[action.kind], 'serial': one.serial, 'maker': 'HP',
                    'id': next(self.ids), **fields(action, one)}
                   | ({'date': action.day} if action.day else {}) for one in action.laptops]
-        self.check_before(events, any(action.warnings.values()))
+        self.check_before(events, any(action.warnings.values()) or bool(action.unknown))
         recorded, warnings = self.send(events)
         assert recorded == len(events), f'{recorded} of {events} are recorded'
         if action.is_retried:
@@ -330,10 +330,12 @@ class Form(Entrance):
         page = self.shop.get(f'/device/{laptop.serial}?act={action.kind}&new=1&thing=device')
         form = ActionForm(page)
         body = self.fill(form, action, laptop)
+        is_unknown = laptop.serial in action.unknown & action.unarrived
+        assert ('not_arrived' in (form.confirmation or '')) == is_unknown, form.confirmation
         if not form.confirmation:
             self.submit(action, body)
             return set()
-        codes = set(form.confirmation.split(','))
+        codes = set(form.confirmation.split(',')) - {'not_arrived'}
         assert codes_in(re.search('name="a.confirmed".*', page)[0]) == codes
         assert not self.shop.post('/act', body), 'a risk is recorded without a confirmation'
         self.submit(action, body | {'a.confirmed': form.confirmation})

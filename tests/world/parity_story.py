@@ -43,6 +43,7 @@ class Action:
     is_retried: bool = False
     warnings: dict = field(default_factory=dict)  # the expected codes, by serial number
     unarrived: set = field(default_factory=set)  # the serial numbers of work without an arrival
+    unknown: set = field(default_factory=set)  # those whose first event this is, unless it arrives
 
 
 @dataclass
@@ -95,7 +96,9 @@ class Story:
         self.steps.append(Action(kind, laptops, day, answers, self.errs('retry', .15),
                                  {one.serial: one.warnings(kind) for one in laptops},
                                  {one.serial for one in laptops if not one.was_received
-                                  and kind not in ('received', 'sold', 'recycled')}))
+                                  and kind not in ('received', 'sold', 'recycled')},
+                                 {one.serial for one in laptops
+                                  if not one.state and kind != 'received'}))
         for laptop in laptops:
             laptop.was_received |= kind == 'received'
             laptop.is_locked |= kind == 'locked'

@@ -165,7 +165,7 @@ for i in 1 2 3; do
 	printf '{"kind":"stocked","serial":"5CG900%dXYZ","place":"shop","id":"s%d"}\n' $i $i
 done >"$WORK/events"
 says 'recorded: 3 events' terminal -- sh -c "${record[*]} - <$WORK/events"
-if grep alpha/ "$WORK/out"; then fail "a terminal got a line for each event"; fi
+! grep 'recorded: alpha/' "$WORK/out" || fail "a terminal got a line for each event"
 exits 0 "${record[@]}" - <"$WORK/events"
 [ "$(grep -c '^already recorded: alpha/' "$WORK/out")" = 3 ] || fail "a pipe got: $(cat "$WORK/out")"
 check_all

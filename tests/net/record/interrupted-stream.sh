@@ -19,7 +19,7 @@ begin() {
 	stream=$!
 	exec {input}>"$WORK/pipe"
 }
-has_recorded() { [ "$(field lac own_size)" -ge $((before + $1)) ]; }
+has_stream_recorded() { [ "$(field lac own_size)" -ge $((before + $1)) ]; }
 # interrupt SIGNAL STATUS: the stream must end by that signal, although its input stays open
 interrupt() {
 	local status=0
@@ -39,14 +39,14 @@ resume() {
 say "Ctrl-C while the stream waits for the rest of a line"
 begin 5CG1 20
 { head -n 10 "$WORK/lines" && printf '{"action": "rec'; } >&"$input"
-wait_for 20 "the first lines are recorded" has_recorded 10
+wait_for 20 "the first lines are recorded" has_stream_recorded 10
 interrupt INT 130
 resume
 
 say "SIGTERM while the stream is busy, with --json"
 begin 5CG2 1500 --json
 head -n 1400 "$WORK/lines" 1>&"$input" 2>/dev/null &
-wait_for 20 "a line is recorded" has_recorded 1
+wait_for 20 "a line is recorded" has_stream_recorded 1
 interrupt TERM 143
 json_matches '.repeat_with == "--from \(.recorded + 1)"' cat "$WORK/said" || fail "$(<"$WORK/said")"
 resume

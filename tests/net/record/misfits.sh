@@ -57,7 +57,8 @@ arrive CND7421KQX 1 lot=MAIRIE-7 -q
 arrive CND9055TRB 1 lot=MAIRIE-7 -q
 misfit not_arrived 'Did you mean CND7421KQX?' wiped CND7421KXQ
 misfit not_arrived 'Did you mean CND7421KQX?' wiped serial=CND7421KXQ
-misfit never_received 'trac record received PF2XK91A' donated PF2XK91A maker=Lenovo public=low_income
+misfit never_received 'trac record received PF2XK91A' donated PF2XK91A maker=Lenovo \
+	public=low_income
 misfit never_received '2026: not received yet' given 2026 public=low_income
 misfit not_arrived 'trac record wiped --lot MAIRIE-7 failed' wiped MAIRIE-7 failed
 misfit not_arrived 'has not arrived here' taught PF2XK91A one_to_one people=1 minutes=30

@@ -28,8 +28,10 @@ observe() {
 	local device
 	for device in "${devices[@]}"; do
 		trac shop show "$device" --json | jq -j '.devices[0].events | length'
-		private_sql shop "SELECT shelf, (SELECT count(*) FROM notes WHERE device = '$device')
-			FROM placements WHERE device = '$device' AND NOT is_undone ORDER BY id DESC LIMIT 1"
+		private_sql shop "SELECT shelf,
+			(SELECT count(*) FROM notes WHERE device = '$device')
+			FROM placements WHERE device = '$device' AND NOT is_undone
+			ORDER BY id DESC LIMIT 1"
 	done | paste -sd ' '
 }
 ABSENT='1A|0 1A|0' WHOLE='3B|1 3B|1' UNDONE='5A|1 5A|1'

@@ -548,6 +548,13 @@ asked 5CG8300BA1 5CG8300BA2 + stocked place=external_store y quit
 said 'Record: 2 laptops, put away, external store'
 trac alpha show --json 5CG8300BA2 | grep -q external_store || fail "another place than was shown"
 
+say "a typed date holds for all devices, and tells two events of a pipe apart"
+asked 5CG8300BA1 5CG8300BA2 + date=2026-12-01 stocked place=shop y quit
+scan alpha 5CG8300BA2 date=2026-12-02 stocked shop '' \
+	5CG8300BA2 date=2026-12-03 stocked shop '' quit
+assert_json '[.devices[0].events[].time[:10] | select(startswith("2026-12"))]
+	== ["2026-12-01", "2026-12-02", "2026-12-03"]' trac alpha show 5CG8300BA2 --json
+
 say "a person gives the total weight in kilograms, or none; a pipe still gives grams"
 for i in 1 2 3 4 5; do
 	trac alpha record --quiet received "serial=3CQ8300EA$i" maker=HP origin=external \

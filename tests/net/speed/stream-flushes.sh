@@ -43,8 +43,8 @@ check "a stream by action" 200 record -q - <"$WORK/lines"
 {
 	echo action,serial,date,shelf
 	for n in {100..159}; do
-		printf '%s,PF%s,2026-03-0%s,%s\n' received $((n * 7919))X 2 "A$n" stored $((n * 7919))X 3 \
-			"B$n" given $((n * 7919))X 4 ''
+		printf '%s,PF%s,2026-03-0%s,%s\n' received $((n * 7919))X 2 "A$n" \
+			stored $((n * 7919))X 3 "B$n" given $((n * 7919))X 4 ''
 	done
 } >"$WORK/list.csv"
 check "a list" 180 import -q "$WORK/list.csv"

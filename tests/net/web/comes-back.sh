@@ -18,7 +18,9 @@ leaves() {
 	curl -sL -b "$WORK/jar" -H 'Accept-Language: en' "$site/device/$1" >"$WORK/page"
 }
 # buttons CLASS: prints the actions of the buttons with that class
-buttons() { sed -n "s/.*class=\"button$1\" href=\"[^\"]*act=\([a-z_]*\)\".*/\1/p" "$WORK/page" | xargs; }
+buttons() {
+	sed -n "s/.*class=\"button$1\" href=\"[^\"]*act=\([a-z_]*\)\".*/\1/p" "$WORK/page" | xargs
+}
 # offers ACTIONS: these are the next steps, and "Receive" is not even among the other actions
 offers() {
 	[ "$(xargs <<<"$(buttons ' primary') $(buttons '')")" = "$1" ] ||
