@@ -30,7 +30,7 @@
 #define HEAP_MS (30 * 60 * INT64_C(1000))
 
 struct scan {
-	char repeat_id[2 * EVENT_ID_SIZE + 1]; /* the event that was just questioned as a repetition */
+	char repeat_id[2 * EVENT_ID_SIZE + 1]; /* the event just questioned as a repetition */
 	struct context *c;
 	struct talk talk;
 	struct batch batch;

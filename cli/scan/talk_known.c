@@ -155,7 +155,8 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 {
 	/* The mode is asked later, so the one with the most warnings is assumed. */
 	const Trac__MadeAvailable loan = { .mode = TRAC__MODE__LOAN };
-	struct warnings w = warnings_find(&s->form.known.status, s->form.member, s->form.kind, &loan);
+	struct warnings w = warnings_find(&s->form.known.status, s->form.member, s->form.kind,
+					  &loan);
 	/* The dialogue has already called an unknown device new. A pipe is warned afterwards. */
 	if (s->is_typed && form_life(&s->form) && !s->form.known.is_new)
 		warnings_add_misfit(&w, misfit_foresee(form_life(&s->form), s->form.member,

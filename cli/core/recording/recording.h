@@ -262,7 +262,7 @@ int batch_find_request(struct batch *b, const char *need, struct request *out, s
 /* These return the bytes and the id of a waiting event. The ids of a batch are adjacent. */
 struct span batch_event(const struct batch *b, unsigned position);
 const uint8_t *batch_id(const struct batch *b, unsigned position);
-/* Removes a waiting event, its action and the later events of its line, and tells the listener why. */
+/* Removes a waiting event with its action and the rest of its line, and tells the listener why. */
 void batch_refuse(struct batch *b, unsigned at, const struct fault *why);
 /* Removes the waiting events from that position on. */
 void batch_truncate(struct batch *b, unsigned count);
