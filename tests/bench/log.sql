@@ -22,63 +22,18 @@ create index on entry (donor) where donor is not null;
 create index on entry (corrects) where corrects is not null;
 
 -- A tile has four levels of the tree: up to 16, 8, 4 and 2 hashes. A proof therefore needs a row
--- for every four levels, and no hashing. The key is the tile's height << 28 | its number.
+-- for every four levels, and no hashing. The key is the tile's height << 28 | its number. The
+-- client computes the tiles.
 create table tile (
 	key integer primary key,
 	level0 bytea not null,
 	level1 bytea not null,
 	level2 bytea not null,
-	level3 bytea not null,
-	root bytea not null
+	level3 bytea not null
 );
 
 -- One row, with the height of the highest tile.
 create table checkpoint (height integer not null, root bytea not null);
-
--- The parent of the nth pair in a list of hashes. A last hash without a sibling is its own parent.
-create function parent(hashes bytea, n integer) returns bytea language sql immutable
-return case when length(hashes) >= n * 64 + 64
-	then sha256('\x01'::bytea || substr(hashes, n * 64 + 1, 64))
-	else substr(hashes, n * 64 + 1, 32) end;
-
-create function make_tile(key integer, l0 bytea) returns tile language plpgsql immutable as $$
-declare
-	l1 bytea := parent(l0, 0) || parent(l0, 1) || parent(l0, 2) || parent(l0, 3)
-		|| parent(l0, 4) || parent(l0, 5) || parent(l0, 6) || parent(l0, 7);
-	l2 bytea := parent(l1, 0) || parent(l1, 1) || parent(l1, 2) || parent(l1, 3);
-	l3 bytea := parent(l2, 0) || parent(l2, 1);
-begin
-	return (key, l0, l1, l2, l3, parent(l3, 0));
-end $$;
-
--- Adds the entries from a position on to the tree. Each tile is made from one range of an index.
-create procedure extend_tree(first integer) language plpgsql set jit = off as $$
-declare
-	last integer := (select max(position) from entry) >> 4;
-	height integer := 0;
-begin
-	first := first >> 4;
-	delete from tile where key between first and last;
-	insert into tile select t.* from generate_series(first, last) n, make_tile(n, (
-		select string_agg(sha256('\x00'::bytea || body), '') from (
-			select body from entry where position between n * 16 and n * 16 + 15
-			order by position) leaves)) t;
-	while last > 0 loop
-		height := height + 1;
-		first := first >> 4;
-		last := last >> 4;
-		delete from tile where key between (height << 28) + first and (height << 28) + last;
-		insert into tile select t.* from generate_series(first, last) n,
-			make_tile((height << 28) + n, (
-				select string_agg(root, '') from (
-					select root from tile
-					where key between ((height - 1) << 28) + n * 16
-						and ((height - 1) << 28) + n * 16 + 15
-					order by key) roots)) t;
-	end loop;
-	delete from checkpoint;
-	insert into checkpoint select height, root from tile where key = height << 28;
-end $$;
 
 -- Returns the entries of a device, of its disks and of the other devices that had these disks, with
 -- their corrections. Then come the tiles of their proofs, each once, and the root, whose key is

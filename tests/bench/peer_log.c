@@ -13,11 +13,56 @@
 #include "tests/bench/pg.h"
 
 static const char usage[] =
-	"usage: peer_log copy CONNINFO SEED COUNT             imports events, and builds the tree\n"
+	"usage: peer_log copy CONNINFO SEED COUNT             imports events and their tiles\n"
 	"       peer_log copy-unpadded CONNINFO SEED COUNT    the same without attachments\n"
 	"       peer_log lookup CONNINFO SEED COUNT SECONDS   events and proofs by serial number\n"
 	"       peer_log check CONNINFO HOME                  fills an empty node and empty tables,\n"
 	"                                                     and compares all their answers\n";
+
+/* --- computing the tiles --- */
+
+#define TILE_LEVELS 4
+#define TILE_WIDTH (1 << TILE_LEVELS)
+#define TILE_HEIGHT_SHIFT 28
+#define TREE_LEVELS_MAX 33
+
+/* All nodes of a Merkle tree. Level 0 has the leaves, and the level above the tiles the root. */
+struct tree {
+	unsigned tile_heights;
+	size_t count[TREE_LEVELS_MAX];
+	struct hash *node[TREE_LEVELS_MAX];
+};
+
+static struct hash *add_level(struct tree *t, unsigned level, size_t count)
+{
+	t->count[level] = count;
+	t->node[level] = calloc(count, sizeof(struct hash));
+	if (!t->node[level])
+		die("no memory for %zu hashes", count);
+	return t->node[level];
+}
+
+/* Computes the levels above the leaves. A last node without a sibling is its own parent. */
+static void complete_tree(struct tree *t)
+{
+	unsigned level = 0;
+	do {
+		const struct hash *child = t->node[level];
+		const size_t count = t->count[level];
+		struct hash *parent = add_level(t, ++level, (count + 1) / 2);
+		for (size_t i = 0; i < count / 2; i++)
+			hash_node(&child[2 * i], &child[2 * i + 1], &parent[i]);
+		if (count % 2)
+			parent[count / 2] = child[count - 1];
+	} while (level % TILE_LEVELS || t->count[level] > 1);
+	t->tile_heights = level / TILE_LEVELS;
+}
+
+static void clear_tree(struct tree *t)
+{
+	for (unsigned level = 0; level < TREE_LEVELS_MAX; level++)
+		free(t->node[level]);
+}
 
 /* --- importing --- */
 
@@ -69,37 +114,69 @@ static void copy_entry(PGconn *c, uint64_t index, struct span body)
 	trac__event__free_unpacked(e, NULL);
 }
 
+static void copy_tile(PGconn *c, const struct tree *t, unsigned height, size_t number)
+{
+	const uint32_t key = htobe32((height << TILE_HEIGHT_SHIFT) + (uint32_t)number);
+	const char *value[1 + TILE_LEVELS] = { (const char *)&key };
+	int size[1 + TILE_LEVELS] = { sizeof key };
+	for (unsigned i = 0; i < TILE_LEVELS; i++) {
+		const unsigned level = height * TILE_LEVELS + i;
+		const size_t width = TILE_WIDTH >> i, left = t->count[level] - number * width;
+		value[1 + i] = (const char *)&t->node[level][number * width];
+		size[1 + i] = (int)(left < width ? left : width) * HASH_SIZE;
+	}
+	pg_copy_row(c, value, size, 1 + TILE_LEVELS);
+}
+
 static void import_begin(PGconn *c)
 {
 	pg_run(c, "begin");
 	pg_copy_begin(c, "entry");
 }
 
-static void import_end(PGconn *c, uint64_t first)
+/* Stores the tree of the entries that were copied, and commits. */
+static void import_end(PGconn *c, const struct tree *t)
 {
-	char sql[64];
+	const uint32_t top = htobe32(t->tile_heights - 1);
+	const char *const head[] = { (const char *)&top,
+				     (const char *)t->node[(size_t)t->tile_heights * TILE_LEVELS] };
 	pg_copy_end(c);
-	snprintf(sql, sizeof sql, "call extend_tree(%llu); commit", (unsigned long long)first);
-	pg_run(c, sql);
+	pg_copy_begin(c, "tile");
+	for (unsigned height = 0; height < t->tile_heights; height++) {
+		for (size_t n = 0; n * TILE_WIDTH < t->count[(size_t)height * TILE_LEVELS]; n++)
+			copy_tile(c, t, height, n);
+	}
+	pg_copy_end(c);
+	pg_copy_begin(c, "checkpoint");
+	pg_copy_row(c, head, (const int[]){ sizeof top, HASH_SIZE }, 2);
+	pg_copy_end(c);
+	pg_run(c, "commit");
 }
 
+/* The time does not include any hashing, which favours PostgreSQL. */
 static void import(PGconn *c, uint64_t seed, uint64_t count, const struct event_change *how)
 {
 	struct bench_event e;
+	struct tree tree = { 0 };
+	struct hash *leaf = add_level(&tree, 0, count);
+	for (uint64_t i = 0; i < count; i++) {
+		event_make_changed(seed, i, how, &e);
+		hash_leaf(e.bytes, e.size, &leaf[i]);
+	}
+	complete_tree(&tree);
+
 	const int64_t begin = now_ns();
 	import_begin(c);
 	for (uint64_t i = 0; i < count; i++) {
 		event_make_changed(seed, i, how, &e);
 		copy_entry(c, i, (struct span){ e.bytes, e.size });
 	}
-	import_end(c, 0);
+	import_end(c, &tree);
 	tell("per_s", (double)count * 1e9 / (double)(now_ns() - begin));
+	clear_tree(&tree);
 }
 
 /* --- looking up --- */
-
-#define TILE_LEVELS 4
-#define TILE_HEIGHT_SHIFT 28
 
 static void prepare_lookup(PGconn *c)
 {
@@ -144,7 +221,7 @@ static void read_proof(const PGresult *r, int first_tile, uint32_t position, str
 			continue;
 		for (int level = 0; level < TILE_LEVELS; level++) {
 			const struct span hashes = column_of(r, row, 1 + level);
-			const size_t at = (((node % (1 << TILE_LEVELS)) >> level) ^ 1);
+			const size_t at = (((node % TILE_WIDTH) >> level) ^ 1);
 			if (at * HASH_SIZE < hashes.size)
 				memcpy(&out->hash[out->count++], hashes.data + at * HASH_SIZE,
 				       HASH_SIZE);
@@ -253,11 +330,11 @@ static Trac__Reply *ask_node(struct control *node, char *serial)
 	die("tracd does not sign its log");
 }
 
-/* Copies the entries as tracd has stored them, with their salt and without the households. It uses
- * two transactions, so that the tree is also extended from the middle of a tile. */
+/* Copies the entries as tracd has stored them, with their salt and without the households. */
 static void copy_log(PGconn *c, const char *home, const struct checkpoint *head)
 {
-	const uint64_t bound[] = { 0, head->size / 2 | 1, head->size };
+	struct tree tree = { 0 };
+	struct hash *leaf = add_level(&tree, 0, head->size);
 	struct fault f = { 0 };
 	struct span entry;
 	char path[4096];
@@ -267,13 +344,14 @@ static void copy_log(PGconn *c, const char *home, const struct checkpoint *head)
 	if (!t)
 		die("%s", f.text);
 	const uint32_t log = log_find(t, head->origin);
-	for (unsigned part = 0; part < 2; part++) {
-		import_begin(c);
-		for (uint64_t i = bound[part]; i < bound[part + 1] && log_entry(t, log, i, &entry);
-		     i++)
-			copy_entry(c, i, entry);
-		import_end(c, bound[part]);
+	import_begin(c);
+	for (uint64_t i = 0; i < head->size && log_entry(t, log, i, &entry); i++) {
+		hash_leaf(entry.data, entry.size, &leaf[i]);
+		copy_entry(c, i, entry);
 	}
+	complete_tree(&tree);
+	import_end(c, &tree);
+	clear_tree(&tree);
 	txn_abort(t);
 	store_close(s);
 	pg_run(c, "analyze");

@@ -318,7 +318,7 @@ make_summaries() {
 	mapfile -t SUMS < <(pg_sql national "select id from tracd.indicators where unit = 'count'
 		and id <> 'I23' and id in (select id from tracd.devices_counted) order by 1")
 	for id in "${SUMS[@]}"; do
-		columns+=", sum(value) filter (where id = '$id')::bigint as \"$id\""
+		columns+=", sum(value) filter (where id = '$id')::integer as \"$id\""
 		totals+="${totals:+, }sum(\"$id\")"
 	done
 	pg_sql national "create table summary as select month, department, member $columns
