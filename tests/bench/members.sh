@@ -23,3 +23,13 @@ make_inviting_hub() {
 	trac authority member delegate "$1" 76 >/dev/null
 	joined "$1"
 }
+
+# make_invited_network COUNT: starts an authority, and admits so many workshops through the hub
+# "inviter", which is stopped afterwards
+make_invited_network() {
+	make_authority
+	make_inviting_hub inviter
+	admit_workshops "$1" inviter
+	joined inviter
+	stop inviter
+}

@@ -1,36 +1,21 @@
 #!/usr/bin/env bash
-# Measures tracd and other systems in alternating rounds, and prints the table of doc/speed.md. The
+# Measures tracd and other systems in alternating rounds, and prints the tables of doc/speed.md. The
 # results of each round go to BUILD/bench/raw.
 # usage: run.sh BUILD    bench.mk lists the variables that set the size.
 set -euo pipefail
 BUILD=$(realpath "${1:-build}")
 cd "$(dirname "$0")/../.."
-# /tmp may be in memory, but flushes must reach a disk.
-export TMPDIR=${TMPDIR:-/var/tmp}
-. tests/net/lib.sh
+. tests/bench/setup.sh
 need_built bench/{client,crowd,many,peer_log,peer_pg,tables,year}
-. tests/bench/members.sh
-. tests/bench/postgres.sh
 
-EVENTS=${BENCH_EVENTS:-200000} ROUNDS=${BENCH_ROUNDS:-5} DURATION=${BENCH_SECONDS:-1}
-WORKSHOPS=${BENCH_WORKSHOPS:-397} HUB_EVENTS=${BENCH_HUB_EVENTS:-$((EVENTS * 5))}
+DURATION=${BENCH_SECONDS:-1} HUB_EVENTS=${BENCH_HUB_EVENTS:-$((EVENTS * 5))}
 # Unless BENCH_ROUNDS is set, no round begins that would end after this time.
-SECONDS_MAX=540
-BATCH=1000 WORKBOOK_ROWS=$((EVENTS / 4))
+SECONDS_MAX=600
+WORKBOOK_ROWS=$((EVENTS / 4))
 # Hypercore, ssb-db2 and CouchDB are much slower than the others, so they get fewer events.
 NPM_EVENTS=$((EVENTS / 10))
-BENCH=$BUILD/bench RAW=$BUILD/bench/raw NPM=$BUILD/bench/npm
+RAW=$BENCH/raw NPM=$BENCH/npm
 PG=$(pg_address source) PG_LOG=$(pg_address log)
-
-# Removes the clusters before the usual cleanup, which needs the exit status.
-finish() {
-	local status=$?
-	set +e
-	pg_remove "${!PG_PID[@]}"
-	(exit "$status")
-	cleanup
-}
-trap finish EXIT
 
 # --- results ---
 
@@ -68,18 +53,6 @@ end() {
 	kill "-${2:-TERM}" "$1"
 	wait "$1" 2>/dev/null || true
 	for i in "${!PIDS[@]}"; do [ "${PIDS[i]}" != "$1" ] || unset "PIDS[i]"; done
-}
-
-cpu_ticks() { awk '{ print $14 + $15 }' "/proc/$(pid_of "$1")/stat"; }
-is_resting() {
-	local before
-	before=$(cpu_ticks "$1")
-	sleep 0.2
-	(($(cpu_ticks "$1") - before <= 1)) && field_is "$1" catching_up false
-}
-settle() {
-	wait_for $((EVENTS / 1000)) "$1 has no background work" is_resting "$1"
-	sync -f "$WORK"
 }
 
 # timed_start KEY NAME ENTRIES: starts the node, and times its first answer and so many entries
@@ -277,9 +250,7 @@ run_round() {
 	measure_sizes
 	in_turn lookup_tracd lookup_pg lookup_log
 	pg_remove log
-	take tracd.show "$BENCH/client" process "$round" "$EVENTS" 50 "$BIN/trac" --home "$home" show
 	measure_many_numbers
-	take tracd.sale python3 -B tests/bench/sale.py "$BIN" "$home"
 	compare record record $((round + 100)) 1
 	compare recipient hand-over $((round + 200)) 1
 	compare clients record $((round + 300)) 64
@@ -376,7 +347,6 @@ measure_hub() {
 	done
 }
 
-((EVENTS >= 10000)) || fail "BENCH_EVENTS must be at least 10000, so that devices have all events"
 # Later versions of fs-native-extensions crash Node.js 20.
 [ -d "$NPM/node_modules/ssb-db2" ] ||
 	npm install --silent --no-save --no-audit --no-fund --prefix "$NPM" hypercore@11.37.0 \
@@ -386,12 +356,12 @@ measure_hub() {
 [ "${BENCH_COUCHDB:-}" ] ||
 	say "bench: CouchDB is left out, because BENCH_COUCHDB does not give its path" >&2
 python3 tests/bench/inputs.py rows $WORKBOOK_ROWS "$WORK/list.xlsx"
+tests/bench/users.sh "$BUILD" >"$RAW"
+say "bench: users' work was measured after $SECONDS s" >&2
 pg_init
 check_same_answers
-make_authority
-admit_workshops "$WORKSHOPS"
+make_invited_network "$WORKSHOPS"
 end "$(pid_of authority)"
-: >"$RAW"
 for ((round = 1; round <= ROUNDS; round++)); do
 	began=$SECONDS
 	run_round

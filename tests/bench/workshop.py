@@ -230,20 +230,20 @@ class Browser(Server):
 
 
 class Api(Server):
-    def __init__(self, node):
+    def __init__(self, node, scope='read'):
         with socket.create_server(('127.0.0.1', 0)) as unused:
             address = '127.0.0.1:%d' % unused.getsockname()[1]
         self.node, self.name = node, 'bench-' + os.urandom(4).hex()
-        self.token = node.trac('token', 'add', self.name, '--scope', 'read', '--quiet').strip()
+        self.token = node.trac('token', 'add', self.name, '--scope', scope, '--quiet').strip()
         self.server = subprocess.Popen(node.command('api', '--listen', address, '--json'),
                                        stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
         self.server.stdout.readline()
         self.site = 'http://%s/api/v1' % address
         self.opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
-    def get(self, path):
-        headers = {'Authorization': 'Bearer ' + self.token}
-        with self.opener.open(urllib.request.Request(self.site + path, None, headers),
+    def get(self, path, body=None):
+        headers = {'Authorization': 'Bearer ' + self.token, 'Content-Type': 'application/json'}
+        with self.opener.open(urllib.request.Request(self.site + path, body, headers),
                               timeout=600) as reply:
             return reply.read().decode()
 
