@@ -58,7 +58,7 @@ tests: $(BUILD)/callgrind/tracd $(addprefix $(BENCH)/,client many year)
 endif
 
 # records the instruction budgets of this compiler in tests/bench/budgets.tsv
-budgets: all $(BUILD)/callgrind/tracd $(BENCH)/client
+budgets: all $(BUILD)/callgrind/tracd $(BENCH)/client $(BENCH)/many
 	@BUILD=$(BUILD) tests/net/speed/instructions.sh --record
 
 # not analysed by clang: headers that are installed only for the benchmark
