@@ -44,6 +44,8 @@ INTENDED = {
           |(step|text)\ of\ a\ request.*(made_available|ID)\#?.?:.*)''',
     'trac scan stores placements, as other entrances do':
         r'(Scan(OfAll)?|Pipe):[\w\ ]+:\ placement\ \S+\ None\ ->.*',
+    'a departure stores no placement if it has nothing to clear':
+        r'Pipe:\ sale:\ placement\ \S+\ \w+\ [|\ ]+0\ ->\ None',
     'a hand-back serves no request': r'''
         CommandOfKinds:\ hand-back:\ (made_available\#2.body.(need|person|prescriber|public):.*
             |(step|text)\ of\ a\ request.*made_available\#2:.*)''',

@@ -74,6 +74,7 @@ is "$WHOLE"
 
 say "the disk refuses the events"
 prepare
+commit shop # Otherwise the late commit of those events could meet the obstacle first.
 ln -s "$WORK/shop/store/journal" "$OBSTACLES/flush"
 exits 74 trac shop "${move[@]}"
 wait "$(pid_of shop)" || true
