@@ -20,7 +20,7 @@ from os.path import basename, dirname, exists
 
 TERMINAL = {'stdout', 'stderr', 'isatty', 'getopt_long', 'printf', '__printf_chk', 'puts'}
 LIBC_WRAPPERS = {'pthread_sigmask', 'malloc', 'calloc', 'realloc'}
-SENDER = 'cli/core/recording/append_request.c'
+SENDER, QUEUE = 'cli/core/recording/append_request.c', 'cli/core/recording/batch.c'
 PAGES = ('cli/app/', 'cli/web/', 'cli/api/')
 # These files show the history, repeat the last action, or undo and edit one.
 HISTORY = ('cli/core/activity/', 'cli/core/corrections/', 'cli/core/actions/describe.c',
@@ -30,9 +30,10 @@ READERS = [
     # Version 1.3.0 kept some donors only in actions. An erasure asks which workers are left.
     (r'activity_(find.*|person)', ('cli/core/parties/unnamed.c', 'cli/web/erasure.c')),
     (r'actions_select', ()),
-    # A lookup completes the hand-overs of this workshop, for the module to read.
+    # A lookup completes the hand-overs of this workshop, for the module to read. The comparison of
+    # two events only asks whether there is a name to leave out.
     (r'client_(recipients|hand_overs)|recipient_name',
-     ('cli/core/parties/', 'cli/core/provenance/query.c')),
+     ('cli/core/parties/', 'cli/core/provenance/query.c', 'cli/core/recording/misfit.c')),
 ]
 
 
@@ -118,8 +119,9 @@ def check_symbols(owners, uses):
             yield f'{source}: get donors and recipients from cli/core/parties, not with {symbol}'
     senders = {source for source, symbol in uses
                if source.startswith('cli/') and symbol.startswith('trac__append_request__')}
-    if senders != {SENDER} or (SENDER, 'batch_admit') not in uses:
-        yield f'only {SENDER} may send events, after batch_admit(); found {sorted(senders)}'
+    senders |= {source for source, symbol in uses if symbol == 'append_request_send'}
+    if senders != {SENDER, QUEUE} or (QUEUE, 'batch_admit') not in uses:
+        yield f'only {QUEUE} may send events, after batch_admit(); found {sorted(senders)}'
 
 
 if __name__ == '__main__':
