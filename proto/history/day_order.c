@@ -27,7 +27,6 @@
 /* An event of one device, and the time at which it is placed. */
 struct slot {
 	struct life_input *input;
-	const struct life_input *original; /* the version of the event that was logged first */
 	enum movement movement;
 	int64_t ms;
 };
@@ -118,9 +117,18 @@ static bool loses_tie(const struct life_input *i)
 	return !i->early_ms && first_place(i->event) != i->event->time_ms;
 }
 
+static const struct life_input *first_version(const struct life_input *i)
+{
+	return i->original ? i->original : i;
+}
+
+/* The events of one action may share both times. A copy then stands where its original stood. */
 int day_order_compare_ties(const struct life_input *a, const struct life_input *b)
 {
-	const int c = loses_tie(a) - loses_tie(b);
+	int c = loses_tie(a) - loses_tie(b);
+	if (c == 0 && (a->original || b->original) && a->event->time_ms == b->event->time_ms
+	    && a->event->recorded_ms == b->event->recorded_ms && !strcmp(a->author, b->author))
+		c = order_compare_positions(first_version(a), first_version(b));
 	return c ? c : order_compare_dates(a, b);
 }
 
@@ -138,7 +146,8 @@ static bool has_same_author(const struct slot *a, const struct slot *b)
 
 static bool is_logged_before(const struct slot *a, const struct slot *b)
 {
-	return has_same_author(a, b) && order_compare_positions(a->original, b->original) < 0;
+	return has_same_author(a, b)
+	       && order_compare_positions(first_version(a->input), first_version(b->input)) < 0;
 }
 
 static bool is_kind(const struct slot *s, Trac__Event__BodyCase tag)
@@ -381,7 +390,7 @@ static const struct life_input *find_original(const struct entry *all,
 	const struct life_input *first = all[member[at].entry].input;
 	const ProtobufCBinaryData *id = &first->event->id;
 	if (id->len != EVENT_ID_SIZE || !event_id_is_of_copy(id->data))
-		return first;
+		return NULL;
 	for (size_t i = at < WINDOW ? 0 : at - WINDOW; i < count && i < at + WINDOW; i++) {
 		const struct entry *other = &all[member[i].entry];
 		if (entry_is_version_of(other, id) && !strcmp(other->input->author, first->author)
@@ -415,11 +424,17 @@ int day_order_settle(const struct entry *all, const struct group_member *member,
 {
 	size_t i = 0, used = 0;
 	bool has_moved = false;
+	for (size_t k = 0; k < count; k++) {
+		struct life_input *input = all[member[k].entry].input;
+		const struct life_input *original = find_original(all, member, count, k);
+		has_moved |= input->original != original;
+		input->original = original;
+	}
 	while (i < count && !is_movable(all[member[i].entry].input->event)
 	       && !follows_untimed(all[member[i].entry].input->event))
 		i++;
 	if (i == count)
-		return 0;
+		return has_moved;
 	struct slot *slot = calloc(count, sizeof *slot);
 	if (!slot)
 		return -1;
@@ -429,9 +444,8 @@ int day_order_settle(const struct entry *all, const struct group_member *member,
 		if (!e->counted)
 			has_moved |= move_to(e->input, first_place(e->input->event));
 		if (e->counted && movement != MOVEMENT_NONE && has_plausible_time(e->input->event))
-			slot[used++] = (struct slot){ e->input,
-						      find_original(all, member, count, i),
-						      movement, first_place(e->input->event) };
+			slot[used++] = (struct slot){ e->input, movement,
+						      first_place(e->input->event) };
 	}
 	place_all(slot, used);
 	for (i = 0; i < used; i++)

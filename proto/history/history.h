@@ -27,7 +27,7 @@
 #include "proto/event/wipe.h"
 #include "proto/grouping/grouping.h"
 
-/* An event and its place in a log. history_compute() sets the last four members. */
+/* An event and its place in a log. history_compute() sets the last five members. */
 struct life_input {
 	const Trac__Event *event;
 	const char *author; /* member name */
@@ -41,7 +41,8 @@ struct life_input {
 	bool has_unsure_order; /* It is placed before work of its day that was recorded earlier. */
 	int64_t shift_ms;      /* moves an event without a time of day within its day */
 	int64_t early_ms;      /* moves an event that a wrong clock has dated too late */
-	const struct same_parts *same; /* serial numbers of parts that a hub has linked */
+	const struct life_input *original; /* of the copy that an edit has made; otherwise NULL */
+	const struct same_parts *same;     /* serial numbers of parts that a hub has linked */
 };
 
 /* --- devices --- */

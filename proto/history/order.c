@@ -284,6 +284,7 @@ int order_entries(struct life_input *input, unsigned count, struct entry **out,
 	for (unsigned i = 0; i < count; i++) {
 		assert(input[i].event && input[i].author);
 		input[i].has_unsure_order = false;
+		input[i].original = NULL;
 		input[i].early_ms = 0;
 		input[i].shift_ms = day_order_presume(input[i].event);
 		entry_init(&e[i], &input[i]);

@@ -254,10 +254,17 @@ class People:
         if device.receipt:
             yield 'the receipt', self.print_file('receipt', device.receipt), {device.donor}
 
+    def all_donors(self):
+        """The earlier walks of this network may have filled several pages."""
+        pages = [self.page('/donors')]
+        while (more := f'/donors?page={len(pages) + 1}') in pages[-1]:
+            pages.append(self.page(more))
+        return ' '.join(pages)
+
     def lists(self):
         donors, buyers = ({getattr(one, role) for one in self.devices}
                           for role in ('donor', 'buyer'))
-        yield 'the list of donors', self.page('/donors'), donors
+        yield 'the list of donors', self.all_donors(), donors
         yield 'the names that a form offers', self.page('/device/8CC0000NEW?act=received'), donors
         for path in '/acts', '/devices?step=left':
             page = without_marked(self.page(path))
