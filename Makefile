@@ -93,7 +93,7 @@ rooms = $(wildcard $(addsuffix /*.c,$(1)))
 wire_SRC = $(call rooms,proto/base proto/wire)
 log_SRC = $(call rooms,$(addprefix proto/,tree note members fork))
 life_SRC = $(call rooms,$(addprefix proto/,ident calendar event input redaction bundle grouping \
-	history device verdict donation counting indicators publication))
+	history device facts verdict donation counting indicators publication))
 store_SRC = $(call rooms,store/*)
 common_SRC = $(call rooms,daemon/common)
 pages_SRC = $(call rooms,daemon/pages)

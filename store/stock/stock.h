@@ -9,6 +9,7 @@
 #ifndef TRAC_STORE_STOCK_H
 #define TRAC_STORE_STOCK_H
 
+#include "proto/facts/facts.h"
 #include "proto/wire/control.pb-c.h"
 #include "store/db/schema.h"
 #include "store/log/entries.h"
@@ -62,6 +63,8 @@ struct held {
 	char model[HELD_SORT_SIZE]; /* folded */
 	char serial[TEXT_MAX + 1];  /* normalised; or another identifier */
 	char disk[TEXT_MAX + 1];    /* its serial as first read; "": it is a device */
+	/* For each of device_facts, its number. For a text, see held_fact_event(). */
+	uint64_t fact[DEVICE_FACTS_MAX];
 };
 
 /* Hashes a lot or a donor. As a company, all establishments (SIRET) have the hash of their
@@ -79,6 +82,15 @@ void held_take(const struct lives *l, const struct parts *p, const char *member,
 	       const void *ctx, struct buffer *out);
 /* Takes the history with this number off the front of a row. false: it is damaged. */
 bool held_read(struct span *row, unsigned number, struct held *out);
+
+/* Sets h->fact. where() is that of held_take(). */
+void held_set_facts(struct held *h, const struct device_fact_source *source,
+		    struct position (*where)(const void *ctx, const struct life_input *input),
+		    const void *ctx);
+/* Returns the position of the event that states a text, or log 0. */
+struct position held_fact_event(const struct held *h, const struct device_fact *fact);
+void held_write_facts(const struct held *h, struct buffer *out);
+void held_read_facts(struct reader *r, struct held *out);
 
 #define HELD_CLASS_SIZE 10
 void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE]);
