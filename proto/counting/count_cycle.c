@@ -290,13 +290,6 @@ static bool uses_device(const struct life *l, const struct hand_over *h)
 	       && h->status != HAND_OVER_SUPERSEDED;
 }
 
-static unsigned month_of(const Trac__Event *e)
-{
-	struct civil day;
-	counting_civil(e, &day);
-	return (unsigned)(day.year * 12 + day.month - 1);
-}
-
 /* A loan that ends in the month in which it began has replaced no purchase. A later return must not
  * change a month that was reported. */
 static bool is_short_loan(const struct life *l, const struct hand_over *h)
@@ -304,7 +297,7 @@ static bool is_short_loan(const struct life *l, const struct hand_over *h)
 	const Trac__Event *back = h->returned ? h->returned->event : NULL;
 	return back && back->returned->reason == TRAC__RETURN_REASON__LOAN_ENDED
 	       && !mode_bits(hand_over_body(l, h))
-	       && month_of(back) == month_of(l->line[h->line].input->event);
+	       && counting_month(back) == counting_month(l->line[h->line].input->event);
 }
 
 /* Returns true if I03t counts the hand-over. */
@@ -338,7 +331,7 @@ void cycle_use_add(const struct life *l, unsigned cycle, struct cycle_use *total
 {
 	struct counted so_far = { 0 };
 	for (const struct hand_over *h = NULL; (h = hand_over_next(l, cycle, h));) {
-		const unsigned month = month_of(l->line[h->line].input->event);
+		const unsigned month = counting_month(l->line[h->line].input->event);
 		total->hand_overs += is_first(l, h, &so_far);
 		if (earns_carbon(l, h, &so_far)) {
 			const int64_t grams = carbon_factor(l->type, month, &total->carbon_source);
@@ -386,13 +379,16 @@ static void count_hand_over(const struct counting *w, const struct hand_over *h,
 	note_counted(w->life, h, kinds, so_far);
 }
 
-/* A device in stock is ready since it was declared refurbished. */
+/* A ready device counts for the member that has it, since the day of its declaration. */
 static void count_stock(const struct counting *w, const struct cycle *c)
 {
-	const struct life_input *since = counting_at(w, c->refurbished_at);
-	struct contribution d = counting_make(w, COUNT_STOCK, since);
+	const struct life_input *since = counting_at(w, c->refurbished_at), *own = since;
+	if (strcmp(since->author, w->life->holder) != 0)
+		own = life_find_last_by(w->life, ANY_CYCLE, ANY_KIND, w->life->holder)->input;
+	struct contribution d = counting_make(w, COUNT_STOCK, own);
 	struct civil day;
 	counting_civil(since->event, &day);
+	d.month = counting_month(since->event);
 	d.detail = (uint16_t)day.day;
 	counting_tell(w, &d);
 }
@@ -434,8 +430,8 @@ void count_cycle(struct counting *w, unsigned number)
 		count_source(w, COUNT_REFURBISHED, c->counted_at, (unsigned)made, &s);
 	else if (c->lapse)
 		count_source(w, COUNT_LAPSED, c->lapsed_at, c->lapse, &s);
-	if (c->collected && number + 1 == w->life->cycle_count
-	    && life_is_ready(w->lives, w->parts, w->life) && !life_is_abandoned(w->life))
+	if (number + 1 == w->life->cycle_count && life_is_ready(w->lives, w->parts, w->life)
+	    && !life_is_abandoned(w->life))
 		count_stock(w, c);
 }
 

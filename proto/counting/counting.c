@@ -93,19 +93,24 @@ void counting_civil(const Trac__Event *e, struct civil *out)
 	civil_from_ms(e->time_ms, event_zone(e), out);
 }
 
+uint16_t counting_month(const Trac__Event *e)
+{
+	struct civil civil;
+	counting_civil(e, &civil);
+	/* the field has room for 5,461 years; events with a later date are invalid and marked as
+	 * suspect */
+	int year = civil.year < 5460 ? civil.year : 5460;
+	return (uint16_t)(year * 12 + civil.month - 1);
+}
+
 struct contribution counting_make(const struct counting *w, enum counter counter,
 				const struct life_input *input)
 {
 	struct contribution c;
-	struct civil civil;
 	memset(&c, 0, sizeof c);
-	counting_civil(input->event, &civil);
-	/* the field has room for 5,461 years; events with a later date are invalid and marked as
-	 * suspect */
-	int year = civil.year < 5460 ? civil.year : 5460;
 	c.counter = (uint8_t)counter;
 	c.device_type = w->device_type;
-	c.month = (uint16_t)(year * 12 + civil.month - 1);
+	c.month = counting_month(input->event);
 	commune_department(input->event->commune, c.department);
 	strncpy(c.structure, input->author, MEMBER_NAME_MAX);
 	agreement_key(agreement_of(w, input), c.agreement);
@@ -165,6 +170,7 @@ static void count_life(struct counting *w, const struct life *l)
 	for (unsigned i = 0; i < l->cycle_count; i++)
 		count_cycle(w, i);
 	count_handovers(w);
+	count_movements(w);
 	count_lines(w, l->line, l->line_count);
 }
 

@@ -47,8 +47,22 @@ enum counter {
 	/* This hand-over is not the one that I03t counts for its cycle. Its detail has DIST_ bits
 	 * only for what no earlier hand-over has counted. */
 	COUNT_FURTHER = 16,
-	COUNTER_LAST = COUNT_FURTHER,
+	COUNT_ARRIVED = 17,  /* a device entered the stock of a member; party: PARTY_ */
+	COUNT_DEPARTED = 18, /* it left that stock; party: PARTY_ */
+	COUNTER_LAST = COUNT_DEPARTED,
 };
+
+/* Where a device came from, or where it went. trac indicators --by party prints these names. */
+#define PARTY_DONOR "donor"
+#define PARTY_WORKSHOP "workshop"
+#define PARTY_RETURN "return"
+#define PARTY_USER "final_user"
+#define PARTY_ORGANISATION "organisation" /* an intermediary or a public body */
+#define PARTY_OWNER "owner"               /* a hand-back after a repair */
+#define PARTY_WASTE "recycling"
+#define PARTY_PARTS "parts"
+#define PARTY_LOST "lost"
+#define PARTY_OTHER "unrecorded"
 
 /* A flag in the detail of a cost: its amount includes tax. */
 enum { COST_WITH_TAX = 256, COST_ITEM_MASK = 255 };
@@ -144,8 +158,9 @@ struct contribution_sink {
 };
 
 /* Passes on the contributions of all histories, and of events that concern no device. A collection
- * belongs to the first receiver, and everything else to the author of the event that counts. The
- * département is that of the event's commune. An event of several histories counts in the first. */
+ * belongs to the first receiver, the stock and its movements to the holder, and everything else to
+ * the author of the event that counts. The département is that of the event's commune. An event of
+ * several histories counts in the first. */
 void lives_contribute(const struct lives *l, const struct parts *p,
 		      const struct contribution_sink *to);
 /* Returns the last recorded weight in grams, or 0. */
@@ -202,6 +217,7 @@ enum measure {
 	MEASURE_STOCK, MEASURE_STOCK_MEDIAN, MEASURE_STOCK_BASE,
 	MEASURE_WORKSHOPS, MEASURE_WORKSHOPS_REPORTING,
 	MEASURE_KEPT,                               /* distributions that need a report */
+	MEASURE_ARRIVED, MEASURE_DEPARTED,
 	MEASURE_COUNT
 };
 /* clang-format on */

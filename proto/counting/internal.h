@@ -23,6 +23,8 @@ struct counting {
 
 /* The civil time of an event where its workshop is, whatever the clock of the machine says. */
 void counting_civil(const Trac__Event *e, struct civil *out);
+/* The month of that time, as in a contribution. */
+uint16_t counting_month(const Trac__Event *e);
 /* A contribution of 1 for the author, place and month of the event. */
 struct contribution counting_make(const struct counting *w, enum counter counter,
 				  const struct life_input *input);
@@ -37,6 +39,7 @@ bool counting_is_here(const struct counting *w, const struct life_input *input);
 
 void count_cycle(struct counting *w, unsigned number);
 void count_handovers(const struct counting *w);
+void count_movements(const struct counting *w);
 /* Counts what another workshop has stated. */
 void count_stated(const struct counting *w, const struct life_input *input);
 /* Counts the events of these lines that count by event. */

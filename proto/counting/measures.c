@@ -204,6 +204,12 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 	case COUNT_STOCK:
 		m[MEASURE_STOCK] += c->number;
 		return;
+	case COUNT_ARRIVED:
+		m[MEASURE_ARRIVED] += c->number;
+		return;
+	case COUNT_DEPARTED:
+		m[MEASURE_DEPARTED] += c->number;
+		return;
 	case COUNT_LAPSED:
 		m[c->detail == LAPSE_DATA ? MEASURE_LAPSED_DATA : MEASURE_LAPSED_FAILED] +=
 			c->number;

@@ -25,10 +25,28 @@ bool life_is_given_up(const struct life *l)
 	return last && last->input->event->body_case == TRAC__EVENT__BODY_RECEIVED;
 }
 
+static bool is_held(const char *holder, enum life_state state)
+{
+	return *holder && state != STATE_UNKNOWN && state != STATE_ANNOUNCED
+	       && state != STATE_IN_TRANSFER;
+}
+
 bool life_is_here(const struct life *l)
 {
-	return *l->holder && l->state != STATE_UNKNOWN && l->state != STATE_ANNOUNCED
-	       && l->state != STATE_IN_TRANSFER;
+	return is_held(l->holder, l->state);
+}
+
+bool line_is_here(const struct life_line *line)
+{
+	return is_held(line->holder, line->state);
+}
+
+const struct life_input *life_failure_before_arrival(const struct life *l)
+{
+	if (l->data != DATA_FAILED || (l->state != STATE_UNKNOWN && l->state != STATE_ANNOUNCED))
+		return NULL;
+	const struct life_line *wipe = life_find_last(l, ANY_CYCLE, EVENT_KIND(DATA_ERASED));
+	return wipe && wipe->state == l->state ? wipe->input : NULL;
 }
 
 bool life_is_abandoned(const struct life *l)

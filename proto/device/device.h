@@ -135,6 +135,11 @@ bool life_is_void(const struct life *l);
 bool life_is_given_up(const struct life *l);
 /* Returns true if `l->holder` has the device: it is not merely announced, in transit or gone. */
 bool life_is_here(const struct life *l);
+/* The same just after one of its events. */
+bool line_is_here(const struct life_line *line);
+/* Returns the failed wipe of a device whose arrival nobody has recorded, or NULL. Its author has
+ * the device, and must not lose sight of it. */
+const struct life_input *life_failure_before_arrival(const struct life *l);
 /* Returns true if the device is here, and its holder has left the network. */
 bool life_is_abandoned(const struct life *l);
 /* Returns the member that has worked on the device since the last event of its holder, or NULL. */

@@ -90,6 +90,8 @@ static const unsigned source[MEASURE_COUNT] = {
 	[MEASURE_STOCK] = OF(STOCK),
 	[MEASURE_STOCK_MEDIAN] = OF(STOCK) | SOURCE_DAYS,
 	[MEASURE_STOCK_BASE] = OF(STOCK) | SOURCE_DAYS,
+	[MEASURE_ARRIVED] = OF(ARRIVED),
+	[MEASURE_DEPARTED] = OF(DEPARTED),
 };
 
 const struct figure *figure_find(const char *id)

@@ -334,9 +334,10 @@ const struct figure figures[] = {
 	{ "I28", "Ready in stock now", "Reconditionnés encore en stock aujourd'hui", UNIT_COUNT,
 	  MEASURE_STOCK, 0, 0, ALONG_WORKSHOP,
 	  "Devices at a workshop that are declared refurbished, and need no wipe, repair, new test "
-	  "or unlocking.",
+	  "or unlocking. Each counts for the workshop that has it.",
 	  "Appareils à l'atelier, déclarés reconditionnés, qui n'attendent ni effacement, ni "
-	  "réparation, ni nouveau test, ni déverrouillage." },
+	  "réparation, ni nouveau test, ni déverrouillage. Chacun compte pour l'atelier où il se "
+	  "trouve." },
 	{ "I28a", "Days in stock: median", "Jours en stock : médiane", UNIT_DAYS,
 	  MEASURE_STOCK_MEDIAN, MEASURE_STOCK_BASE, 0, ALONG_WORKSHOP,
 	  "Median number of days for which the devices in stock have been ready.",
@@ -363,5 +364,17 @@ const struct figure figures[] = {
 	{ "I31c", "Made available with a known weight", "Remis avec un poids connu",
 	  UNIT_COUNT, MEASURE_WEIGHED, 0, 0, AT_WORKSHOP | NEEDS_NAME,
 	  "The devices of I03t that I31 covers.", "Les appareils d'I03t que couvre I31." },
+	{ "I32", "Arrivals in stock", "Entrées en stock", UNIT_COUNT,
+	  MEASURE_ARRIVED, 0, 0, AT_WORKSHOP | NEEDS_NAME,
+	  "Each time that a device came into a workshop: from a donor, from another workshop, or "
+	  "back from a user.",
+	  "Chaque entrée d'un appareil dans un atelier : collecte, envoi d'un autre atelier ou "
+	  "retour." },
+	{ "I33", "Departures from stock", "Sorties de stock", UNIT_COUNT,
+	  MEASURE_DEPARTED, 0, 0, AT_WORKSHOP | NEEDS_NAME,
+	  "Each time that a device left a workshop, in any way. Without a period, I32 minus I33 is "
+	  "the number of devices at the workshops.",
+	  "Chaque sortie d'un appareil d'un atelier, quelle qu'en soit la raison. Sans période, I32 "
+	  "moins I33 donne le nombre d'appareils dans les ateliers." },
 	{ .id = NULL },
 };

@@ -206,16 +206,6 @@ bool held_read(struct span *row, unsigned number, struct held *out)
 	return !r.failed;
 }
 
-/* The failed wipe of a device whose arrival nobody has recorded; else NULL. Whoever tried to wipe
- * it has the device, and must not lose sight of it. */
-static const struct life_input *failure_before_arrival(const struct life *l)
-{
-	if (l->data != DATA_FAILED || (l->state != STATE_UNKNOWN && l->state != STATE_ANNOUNCED))
-		return NULL;
-	const struct life_line *wipe = life_find_last(l, ANY_CYCLE, EVENT_KIND(DATA_ERASED));
-	return wipe && wipe->state == l->state ? wipe->input : NULL;
-}
-
 static uint32_t millions(uint64_t bytes)
 {
 	return bytes / 1000000 < UINT32_MAX ? (uint32_t)(bytes / 1000000) : UINT32_MAX;
@@ -310,7 +300,7 @@ static void write_life(const struct source *s, unsigned number, const struct lif
 static void write_if_here(const struct source *s, unsigned number)
 {
 	const struct life *life = &s->lives->life[number];
-	const struct life_input *failure = failure_before_arrival(life);
+	const struct life_input *failure = life_failure_before_arrival(life);
 	const char *holder = failure ? failure->author : life->holder;
 	if (!(failure || life_is_here(life)) || strcmp(holder, s->member))
 		return;
