@@ -1,9 +1,13 @@
-/* Compares the recent announcements with what has arrived. */
+/* Compares the recent announcements with what has arrived, and finds the incoming shipments. */
 #include "cli/app/deliveries.h"
 
 #include <stdlib.h>
 
+#include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/wording/name.h"
+#include "proto/device/device.h"
+#include "proto/members/member.h"
 
 #define RECENT_MS (60 * 86400 * INT64_C(1000))
 #define NEWEST_LOTS 6
@@ -65,6 +69,37 @@ int deliveries_find(struct deliveries *all, const char *home, struct fault *f)
 	all->has_more |= announced > DELIVERIES_MAX;
 	free(l.at);
 	return rc;
+}
+
+void deliveries_add_shipments(struct deliveries *all, const char *home)
+{
+	char name[MEMBER_NAME_MAX + 1];
+	struct query k;
+	struct fault ignored;
+	if (home_is_standalone(home))
+		return;
+	home_member(home, name);
+	const bool is_read = query_ask(&k, home, watch_name(WATCH_LIMBO),
+				       TRAC__LOOKUP_SCOPE__LOOKUP_WATCH, &ignored)
+			     == 0;
+	const struct member *self = is_read ? registry_by_name(k.view.bundle.registry, name) : NULL;
+	json_t *senders = json_object();
+	all->has_more |= !is_read || k.view.bundle.message->cut;
+	for (unsigned i = 0; self && i < k.view.lives.count; i++) {
+		const struct life *l = &k.view.lives.life[i];
+		bool is_refused;
+		const struct life_line *sent = life_limbo(l, &is_refused);
+		const char *to = sent ? sent->input->event->transfer_sent->recipient : NULL;
+		const int ident = life_ident(l);
+		if (!to || !member_is_named(self, to) || is_refused || ident < 0)
+			continue;
+		const char *sender = member_title(&k.view, sent->input->author);
+		json_object_set_new(all->missing, l->ident[ident].value, json_string(sender));
+		json_object_set_new(senders, sent->input->author, json_true());
+	}
+	all->senders = (unsigned)json_object_size(senders);
+	json_decref(senders);
+	query_clear(&k);
 }
 
 void deliveries_clear(struct deliveries *all)

@@ -1,4 +1,4 @@
-/* The recent deliveries from which announced devices are still missing. */
+/* The devices that this workshop awaits: those of recent announcements, and shipments. */
 #ifndef TRAC_APP_DELIVERIES_H
 #define TRAC_APP_DELIVERIES_H
 
@@ -18,14 +18,17 @@ struct deliveries {
 		unsigned missing, arrived;   /* of the announced devices */
 		bool has_begun;              /* some of its devices have arrived */
 	} at[DELIVERIES_MAX];
-	bool has_more;   /* some recent announcements were not examined, or could not be read */
-	json_t *missing; /* owned; for each device that has not arrived, its delivery's title */
+	unsigned senders; /* the workshops whose shipments to this one have not arrived */
+	bool has_more;    /* some recent announcements were not examined, or could not be read */
+	json_t *missing;  /* owned; for each device that has not arrived, its delivery's title */
 };
 
 /* Returns true if the device has not arrived, and nobody has recorded that it will not come. */
 bool delivery_awaits(const struct lot_row *row);
 /* deliveries_clear() is due also after a failure. */
 int deliveries_find(struct deliveries *all, const char *home, struct fault *f);
+/* Adds the devices that other workshops have sent to this one. This may ask a hub. */
+void deliveries_add_shipments(struct deliveries *all, const char *home);
 void deliveries_clear(struct deliveries *all);
 
 #endif

@@ -14,6 +14,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/home/home.h"
+#include "cli/core/indicators/indicators.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/unsent/unsent.h"
@@ -290,50 +291,36 @@ static const char *if_any(const struct visit *v, const char *template, uint64_t 
 	return count ? with_count(v, template, count) : "";
 }
 
-/* Counts the devices that left in that way since then; WAY_NONE counts all. Returns -1 if the
- * number is not known. */
-static int64_t count_departures(const struct visit *v, int64_t from_ms, Trac__Way way)
-{
-	Trac__StockRequest filters = TRAC__STOCK_REQUEST__INIT;
-	struct stock s;
-	struct fault ignored;
-	filters.has_view = filters.has_from_ms = true;
-	filters.view = TRAC__DEVICE_VIEW__VIEW_LEFT;
-	filters.from_ms = from_ms;
-	filters.has_way = way != TRAC__WAY__WAY_NONE;
-	filters.way = way;
-	const struct stock_query query = { .filters = &filters, .codes = true };
-	const bool is_known = stock_ask(&s, v->web->c->home, &query, &ignored) == 0 && s.is_current;
-	const int64_t count = is_known ? (int64_t)s.found : -1;
-	stock_clear(&s);
-	return count;
-}
-
-/* The log may not say whether a hand-over was a gift or a sale, so the month's other departures
- * are subtracted. */
 static void write_handed_over(struct visit *v, int64_t now_ms)
 {
 	struct civil now;
 	civil_from_ms(now_ms, clock_zone(now_ms), &now);
-	struct civil first = { .year = now.year, .month = now.month, .day = 1 };
-	first.zone_minutes = clock_zone(civil_to_ms(&first));
-	const int64_t from_ms = civil_to_ms(&first);
-	const int64_t recycled = count_departures(v, from_ms, TRAC__WAY__WAY_RECYCLED);
-	const int64_t other = count_departures(v, from_ms, TRAC__WAY__WAY_OTHER);
-	const int64_t all = count_departures(v, from_ms, TRAC__WAY__WAY_NONE);
-	const bool is_known = recycled >= 0 && other >= 0 && all >= recycled + other;
 	const unsigned month = (unsigned)(now.year * 12 + now.month - 1);
+	char name[MONTH_SIZE], *id = "I03t";
+	const char *count = "–";
+	struct indicator_table t;
+	struct fault ignored; /* The page of the report shows errors. */
+	month_name(month, name);
+	const struct indicator_request q = { .home = v->web->c->home,
+					     .names = &id,
+					     .name_count = 1,
+					     .month = name,
+					     .member = v->web->member };
+	if (indicators_prepare(&t, &q, &ignored) == 0 && indicators_query(&t, &ignored) == 0
+	    && t.count && t.shown->status <= FIGURE_AT_LEAST)
+		count = with_count(v, t.shown->status == FIGURE_EXACT ? "%s" : "≥\u00a0%s",
+				   t.shown->numerator);
+	indicators_clear(&t);
 	write_stage(v, "/devices?step=left", ICON("house-heart"),
-		    ui_text(_("Gone in %s"), html_month_short(&v->page, month)),
-		    is_known ? with_count(v, "%s", (uint64_t)(all - recycled - other)) : "–",
-		    _("gifts, sales and loans"));
+		    ui_text(_("Handed over in %s"), html_month_short(&v->page, month)), count,
+		    _("to final users"));
 }
 
 static void write_flow(struct visit *v, const struct overview *o)
 {
 	const struct stock *s = &o->devices;
 	const uint64_t *at = s->at_step, reserved = s->stage[STATE_RESERVED].count;
-	const unsigned deliveries = o->deliveries.count;
+	const unsigned deliveries = o->deliveries.count + o->deliveries.senders;
 	const size_t awaited = json_object_size(o->deliveries.missing);
 	html(v, "<ol class=\"figures flow\" aria-label=\"%s\">\n", _("Devices by stage"));
 	write_stage(v, "/devices?step=expected", ICON("truck"), _("Awaited"),
@@ -422,7 +409,7 @@ static bool is_new_workshop(const struct visit *v, const struct overview *o)
 {
 	return !v->web->is_hub && !o->devices.held
 	       && !o->devices.in_view[TRAC__DEVICE_VIEW__VIEW_LEFT] && !o->devices.found
-	       && !o->disks.found && !o->deliveries.count;
+	       && !o->disks.found && !json_object_size(o->deliveries.missing);
 }
 
 /* The second of the first steps stays until a device has been wiped or has left. */
@@ -554,6 +541,8 @@ static int show_home(struct visit *v, struct fault *f)
 			     && stock_ask(&o.disks, home, &disks, f) == 0
 			     && deliveries_find(&o.deliveries, home, f) == 0;
 	const bool is_whole = strcmp(v->path, "/") == 0;
+	if (is_read && is_whole)
+		deliveries_add_shipments(&o.deliveries, home);
 	const int rc = is_read ? (is_whole ? write_home : write_priorities)(v, &o, f) : -1;
 	deliveries_clear(&o.deliveries);
 	inbox_clear(&o.inbox);

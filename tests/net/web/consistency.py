@@ -30,19 +30,19 @@ def fill(shop):
 
 
 def check_school(shop):
-    """The home page counts the devices that a school receives."""
+    """Like the report, the home page does not count the devices that a school receives."""
     for serial in AT_SCHOOL:
         assert not shop.act(serial, 'given', public='public_body')
     page = shop.main('/devices?step=left')
     assert sorted(listed(page)) == AT_SCHOOL, text(page)
-    expect(f' {len(AT_SCHOOL)} gifts, sales and loans', stage(shop, 'left'))
+    expect(' 0 to final users', stage(shop, 'left'))
 
 
 def check_alarm(shop):
     """The home page names the device, and does not refer the user to itself or to a command."""
     shop.record(event('made_available', GONE, mode='donation', recipient_type='final_user',
                       public='low_income', department='31'))
-    expect(f' {len(AT_SCHOOL) + 1} gifts, sales and loans', stage(shop, 'left'))
+    expect(' 1 to final users', stage(shop, 'left'))
     priorities = text(shop.get('/priorities'))
     expect(f'A device left without a recorded wipe {GONE}', priorities)
     assert not re.search(r'To do|trac alarms|Nothing', priorities), priorities
