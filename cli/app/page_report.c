@@ -254,6 +254,8 @@ static void write_table(struct visit *v, const struct report_table *t)
 	html(v, "</tr></thead>\n<tbody>\n");
 	bool is_in_foot = false;
 	for (const struct report_row *row = t->row; row < t->row + t->rows; row++) {
+		if (row->is_detail)
+			continue;
 		if (row->is_total && !is_in_foot)
 			html(v, "</tbody><tfoot>\n");
 		is_in_foot |= row->is_total;
@@ -360,6 +362,8 @@ static int write_page(struct visit *v, const struct report *r, struct fault *f)
 		return -1;
 	write_figures(v, &r->table[REPORT_FIGURES]);
 	write_gaps(v, r);
+	if (r->table[REPORT_STOCK].rows)
+		write_card(v, &r->table[REPORT_STOCK], "", "");
 	write_money(v, r);
 	write_hand_overs(v, r);
 	if (r->table[REPORT_PRESCRIBERS].rows)

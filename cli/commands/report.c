@@ -142,7 +142,8 @@ const struct verb verb_report = {
 		"Example:\n"
 		"  trac report --to 2026-09 --agreement SIEG --pdf report.pdf"),
 	.json = "{\"from\", \"to\", \"agreement\", \"region\", \"department\", \"member\": string or null,\n"
-		" \"figures\", \"balance\": [{\"id\", \"unit\", \"period\": VALUE, \"earlier\": VALUE}],\n"
+		" \"figures\", \"stock\", \"balance\":\n"
+		"   [{\"id\", \"unit\", \"period\": VALUE, \"earlier\": VALUE}],\n"
 		" \"costs\": [{\"id\", \"unit\", \"before_tax\": VALUE, \"with_tax\": VALUE}],\n"
 		" \"months\", and \"communes\" or \"departments\": [{\"id\", \"unit\", \"given\": VALUE,\n"
 		"   \"low_income\": VALUE, \"given_earlier\": VALUE}],\n"

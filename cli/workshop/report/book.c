@@ -14,7 +14,8 @@ struct sheet {
 static const char *unit_label(enum unit unit)
 {
 	static const char *const label[UNIT_COUNT_OF_UNITS] = {
-		[UNIT_EUROS] = "€", [UNIT_HOURS] = "h", [UNIT_KG] = "kg", [UNIT_SCORE] = "/ 5"
+		[UNIT_EUROS] = "€",   [UNIT_HOURS] = "h",   [UNIT_KG] = "kg",
+		[UNIT_SCORE] = "/ 5", [UNIT_PERCENT] = "%",
 	};
 	return unit == UNIT_DAYS ? _("days") : label[unit] ? label[unit] : "";
 }

@@ -73,13 +73,16 @@ int counts_ask(struct report_counts *n, const char *home, struct report *r, stru
 {
 	static const char *const all[] = { "I01",  "I02",  "I03t", "I03",  "I03xp", "I03n", "I13",
 					   "I16",  "I16h", "I18",  "I20",  "I20c",  "I25",  "I30",
-					   "I30t", "I31",  "I31c", "I03q", "I12s",  "I24p", NULL };
+					   "I30t", "I31",  "I31c", "I03q", "I12s",  "I24p", "I06",
+					   "I21",  "I21k", "I32",  "I33",  NULL };
 	static const char *const monthly[] = { "I01",  "I02",  "I03t", "I03",  "I03xp",
 					       "I03n", "I16",  "I18",  "I25",  "I30",
-					       "I30t", "I03q", "I12s", "I24p", NULL };
+					       "I30t", "I03q", "I12s", "I24p", "I21",
+					       "I21k", "I32",  "I33",  NULL };
 	static const char *const optional[] = { "I01", "I02", "I03t", "I12s",
 						"I16", "I30", "I30t", NULL };
 	static const char *const given[] = { "I03t", "I03", "I03xp", NULL };
+	static const char *const moved[] = { "I32", "I33", NULL };
 	static const char *const costs[] = { "I30", "I30t", NULL };
 	struct report_scope s = r->scope;
 	*n = (struct report_counts){ .months = NULL };
@@ -97,10 +100,13 @@ int counts_ask(struct report_counts *n, const char *home, struct report *r, stru
 		if (n->total[i])
 			n->places[i] = ask(home, &s, from, to, TRAC__GROUP_BY__BY_DESTINATION,
 					   given, f);
-		if (n->places[i] && r->is_hub)
+		if (n->places[i])
+			n->movements[i] = ask(home, &s, from, to, TRAC__GROUP_BY__BY_PARTY, moved,
+					      f);
+		if (n->movements[i] && r->is_hub)
 			n->workshops[i] = ask(home, &s, from, to, TRAC__GROUP_BY__BY_STRUCTURE,
 					      optional, f);
-		if (!n->places[i] || (r->is_hub && !n->workshops[i]))
+		if (!n->movements[i] || (r->is_hub && !n->workshops[i]))
 			return -1;
 	}
 	if (r->is_hub && s.is_for_others) {
@@ -122,6 +128,7 @@ void counts_clear(struct report_counts *n)
 	for (unsigned i = 0; i < PERIODS; i++) {
 		unpack_free(n->total[i]);
 		unpack_free(n->places[i]);
+		unpack_free(n->movements[i]);
 		unpack_free(n->workshops[i]);
 	}
 	publish_destroy(n->published);
@@ -170,6 +177,22 @@ bool counts_have_begun(const struct report_counts *n, const char *id, unsigned m
 			return true;
 	}
 	return false;
+}
+
+struct shown counts_stock(const struct report_counts *n, unsigned period, unsigned month)
+{
+	const Trac__IndicatorReply *r = n->months->indicators;
+	int64_t stock = 0;
+	for (size_t i = 0; i < r->n_figure; i++) {
+		const Trac__Figure *one = r->figure[i];
+		const int sign = !strcmp(one->id, "I32") - !strcmp(one->id, "I33");
+		if (sign && month_read(one->group) <= month)
+			stock += sign * (int64_t)one->numerator;
+	}
+	/* The difference between two lower bounds is no lower bound. */
+	const bool is_known = counts_find(n->total[period], "I32", "").status == FIGURE_EXACT;
+	return (struct shown){ .numerator = (uint64_t)stock,
+			       .status = is_known ? FIGURE_EXACT : FIGURE_UNKNOWN };
 }
 
 struct shown counts_published(const struct report_counts *n, const struct report_scope *scope,

@@ -8,7 +8,7 @@
 struct report_counts {
 	Trac__Reply *months; /* all months up to the end of the period */
 	/* Those of the earlier period are NULL if recording began after its start. */
-	Trac__Reply *total[PERIODS], *places[PERIODS];
+	Trac__Reply *total[PERIODS], *places[PERIODS], *movements[PERIODS];
 	Trac__Reply *workshops[PERIODS]; /* Only a hub has these. */
 	Trac__Reply *costs;
 	struct report_households households; /* It is empty at a hub. */
@@ -29,6 +29,8 @@ struct workshop_coverage counts_coverage(const struct report_counts *n, unsigned
 					 const char *id);
 /* Whether the indicator counted anything up to that month. NULL: any indicator. */
 bool counts_have_begun(const struct report_counts *n, const char *id, unsigned month);
+/* The devices at the workshops at the end of a month, with the status of that period. */
+struct shown counts_stock(const struct report_counts *n, unsigned period, unsigned month);
 /* The devices given to low-income households as the hub publishes them, in a département of
  * destination, or everywhere if that is NULL. */
 struct shown counts_published(const struct report_counts *n, const struct report_scope *scope,

@@ -290,6 +290,7 @@ static int write_pages(const struct report *r, const struct author *s, const str
 	put_money(pdf, &r->table[REPORT_COSTS], &r->table[REPORT_BALANCE]);
 	put_sentences(pdf, _("Missing data"), &r->gaps);
 	put_verify(pdf, s);
+	put_wide_table(pdf, &r->table[REPORT_STOCK], false);
 	put_wide_table(pdf, &r->table[REPORT_MONTHS], false);
 	put_wide_table(pdf, &r->table[REPORT_PLACES], false);
 	put_wide_table(pdf, &r->table[REPORT_PRESCRIBERS], false);

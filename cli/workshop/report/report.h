@@ -72,6 +72,7 @@ struct report_table {
 
 enum {
 	REPORT_FIGURES,
+	REPORT_STOCK,
 	REPORT_COSTS,
 	REPORT_BALANCE,
 	REPORT_MONTHS,

@@ -163,6 +163,9 @@ enum line {
 	DISTRICTS,
 	DISTRICTS_KNOWN,
 	PRESCRIBERS,
+	REUSE_RATE,
+	RECYCLED,
+	RECYCLED_WEIGHT,
 	LINES
 };
 
@@ -197,6 +200,10 @@ static const struct {
 	[DISTRICTS_KNOWN] = { "districts_known", N_("Hand-overs with a known district"), "I03q",
 			      "I03q", DENOMINATOR, true },
 	[PRESCRIBERS] = { "prescribers", N_("Active prescribers"), "I24p", "I24p", VALUE, false },
+	[REUSE_RATE] = { "reuse_rate", N_("Reuse rate (flow)"), "I06", "I02", VALUE, false },
+	[RECYCLED] = { "recycled", N_("Devices recycled"), "I21", "I21", VALUE, false },
+	[RECYCLED_WEIGHT] = { "recycled_weight", N_("Weight recycled"), "I21k", "I21k", VALUE,
+			      false },
 };
 
 /* One of the two sums of a ratio. Unlike the ratio, it is a lower bound while data is missing. */
@@ -295,7 +302,7 @@ static void add_figures(struct report *r, const struct report_counts *n)
 	t->columns -= t->hidden_columns;
 	for (unsigned period = NOW; period < t->columns; period++)
 		explain_figures(t->row, period);
-	for (unsigned i = SUBSIDIES; i < LINES; i++)
+	for (unsigned i = SUBSIDIES; i <= PRESCRIBERS; i++)
 		t->row[i].is_detail |= !*t->row[i].cell[NOW].text;
 	/* A funder's agreement is with a workshop, so a hub shows the demand instead. */
 	t->row[REQUESTS_MET].is_detail = r->is_hub;
@@ -303,6 +310,63 @@ static void add_figures(struct report *r, const struct report_counts *n)
 	/* Without requests, the report shows the time that a device spends at the workshop. */
 	t->row[DELAY].is_detail = *t->row[WAIT].cell[NOW].text;
 	t->row[WAIT].is_detail = !t->row[DELAY].is_detail;
+}
+
+/* --- the stock --- */
+
+static const struct {
+	const char *id, *figure, *party, *label;
+} movement[] = {
+	{ "in_collected", "I32", PARTY_DONOR, N_("Devices collected") },
+	{ "in_workshop", "I32", PARTY_WORKSHOP, N_("Received from another workshop") },
+	{ "in_returned", "I32", PARTY_RETURN, N_("Returned to the workshop") },
+	{ "in_unrecorded", "I32", PARTY_OTHER, N_("Without a recorded arrival") },
+	{ "out_final_user", "I33", PARTY_USER, N_("Left for a final user") },
+	{ "out_organisation", "I33", PARTY_ORGANISATION,
+	  N_("Left for a partner or a public body") },
+	{ "out_owner", "I33", PARTY_OWNER, N_("Handed back after a repair") },
+	{ "out_workshop", "I33", PARTY_WORKSHOP, N_("Sent to another workshop") },
+	{ "out_recycling", "I33", PARTY_WASTE, N_("Left for recycling") },
+	{ "out_parts", "I33", PARTY_PARTS, N_("Dismantled for parts") },
+	{ "out_donor", "I33", PARTY_DONOR, N_("Given back to the donor") },
+	{ "out_lost", "I33", PARTY_LOST, N_("Reported lost or stolen") },
+	{ "out_unrecorded", "I33", PARTY_OTHER, N_("Without a recorded departure") },
+};
+
+static void add_stock_level(struct report *r, const struct report_counts *n, const char *id,
+			    const char *label, unsigned month)
+{
+	struct report_table *t = &r->table[REPORT_STOCK];
+	struct report_row *row = add_row(t, id, label, UNIT_COUNT);
+	for (unsigned i = NOW; i < t->columns; i++)
+		set_cell(r, &row->cell[i], counts_stock(n, i, month - 12 * i));
+}
+
+static void add_stock(struct report *r, const struct report_counts *n)
+{
+	struct report_table *t = begin_table(r, REPORT_STOCK, "stock", _("Stock and movements"),
+					     _("Devices"));
+	char label[REPORT_LABEL_SIZE];
+	add_period_columns(r, t, n->total[EARLIER]);
+	if (!counts_have_begun(n, "I32", r->scope.to))
+		return;
+	t->note = _(
+		"This table counts each arrival and each departure. A device that is lent twice "
+		"leaves twice, but counts once among the devices handed over. A device that "
+		"goes through a partner leaves when the partner takes it.");
+	add_stock_level(r, n, "start", _("Stock at the start"), r->scope.from - 1);
+	for (size_t k = 0; k < sizeof movement / sizeof *movement; k++) {
+		const char *sign = strcmp(movement[k].figure, "I32") == 0 ? "+" : "−";
+		snprintf(label, sizeof label, "%s %s", sign, _(movement[k].label));
+		struct report_row *row = add_row(t, movement[k].id, label, UNIT_COUNT);
+		for (unsigned i = NOW; i < t->columns; i++)
+			set_cell(r, &row->cell[i],
+				 counts_find(n->movements[i], movement[k].figure,
+					     movement[k].party));
+		row->is_detail = !row->cell[NOW].number && !row->cell[EARLIER].number;
+	}
+	add_stock_level(r, n, "end", _("Stock at the end"), r->scope.to);
+	t->row[t->rows - 1].is_total = true;
 }
 
 /* --- costs --- */
@@ -732,6 +796,11 @@ static void add_method(struct report *r, const struct report_counts *n)
 	add_sentence(&r->method, "%s",
 		     _("A device counts as handed over when it reaches its final user, not while a "
 		       "partner holds it. The time to hand-over runs from its collection."));
+	add_sentence(
+		&r->method, "%s",
+		_("The reuse rate is the devices refurbished divided by the devices collected in "
+		  "the period, so it can exceed 100%. The weight recycled includes waste in bulk, "
+		  "and omits what was not weighed."));
 	if (n->households.waits[NOW].met)
 		add_sentence(
 			&r->method,
@@ -831,6 +900,7 @@ struct report *report_make(const char *home, const struct report_scope *scope, b
 	if (rc == 0) {
 		describe_scope(r);
 		add_figures(r, &n);
+		add_stock(r, &n);
 		add_costs(r, &n);
 		add_months(r, &n);
 		add_prescribers(r, &n.households);

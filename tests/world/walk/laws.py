@@ -18,7 +18,8 @@ WAYS = {'donation': 'given', 'solidarity_sale': 'sold', 'market_sale': 'sold', '
         'rental': 'lent', 'recycled': 'recycled'}  # or 'other'
 PERIODS = [('01', '12'), ('01', '01'), ('02', '02'), ('01', '02'), ('02', '03'), ('03', '03')]
 REPORTED = {'collected': 'I01', 'refurbished': 'I02', 'given': 'I03t', 'low_income': 'I03',
-            'requests_met': 'I03n', 'trained': 'I16'}
+            'requests_met': 'I03n', 'trained': 'I16', 'recycled': 'I21'}
+STAGES = ('wipe', 'work', 'repair', 'ready')
 DONOR_PAGE = {'arrived': r'Arrivals for \d+ (\d+)', 'announced': r'for \d+ \d+ (\d+) announced',
               'erased': r'erased (\d+)', 'with_disk': r'(\d+) with storage',
               'used': r'or ready (\d+)'}
@@ -72,6 +73,7 @@ class Observer:
     def __init__(self, story):
         self.story, self.network, self.nodes = story, story.network, story.network.nodes
         self.before = {shop: read_own_figures(self.network, shop) for shop in SHOPS}
+        self.departed_before = {shop: self.read_departures(shop) for shop in SHOPS}
         self.agreed_before = self.read_agreed()
         self.met_before = read_requests_met(self.nodes['alpha'])
         self.documents = {}  # The certificates and requests, by the steps that stood.
@@ -81,6 +83,10 @@ class Observer:
     def read_agreed(self):
         return total(read_figures(self.nodes['alpha'], '--agreement', AGREEMENT, ids=['I01']),
                      'I01')
+
+    def read_departures(self, shop):
+        answer = self.nodes[shop].ask_api(f'/indicators?id=I33&by=party&member={shop}')
+        return Counter({row['group']: row['numerator'] for row in answer['figures']})
 
     def short(self, serials):
         names = {self.story.real(name): name for name in [*THINGS, *self.story.world().disks]}
@@ -314,13 +320,75 @@ def law_of_departures(observer, world, shop):
     yield 'past: the list has each departure, and its return', sorted(said), sorted(right)
 
 
-def laws_of_ready(observer):
+def read_stages(node):
+    return {step: int(number) for step, number in re.findall(
+        r'<li><a href="/devices\?step=(\w+)"[^>]*>[^<]*<strong>(\d+)<', node.page('/'))}
+
+
+def read_table(rows):
+    return {row['id']: row['period']['value'] for row in rows}
+
+
+def laws_of_stages(observer, shop):
     """Each list equals the truth of its stories, so these numbers must equal the lists."""
-    ready = {shop: observer.listed(shop, 'ready')['found'] for shop in SHOPS}
-    home = re.findall(r'Ready to leave (\d+)', text(observer.nodes['alpha'].page('/')))
-    yield 'counting: ready, on the home page', int((home or [0])[0]), ready['alpha']
-    rows = observer.nodes['hub'].trac('indicators', 'I28')['figures']
-    yield 'counting: I28 at the hub', sum(row['numerator'] for row in rows), sum(ready.values())
+    node, hub = observer.nodes[shop], observer.nodes['hub']
+    home, listed = read_stages(node), {step: observer.listed(shop, step)['found'] for step in STAGES}
+    if not home:  # A new workshop has no stages yet.
+        home = dict.fromkeys([*STAGES, 'expected', 'left'], 0)
+    yield ('same number: the stages, on the home page and in the lists',
+           {step: home.get(step) for step in STAGES}, listed)
+    for where in node, hub:
+        rows = where.trac('indicators', 'I28', '--member', shop)['figures']
+        yield (f'same number: ready at {shop}, in the list and in I28 at {where.name}',
+               rows[0]['numerator'], listed['ready'])
+    month = time.strftime('%Y-%m')
+    yield ('same number: handed over this month, on the home page and in I03t', home.get('left'),
+           read_own_figures(observer.network, shop)['I03t', month])
+    shipped = [one for one in hub.trac('overdue')['limbo']
+               if one['to'] == shop and not one['refused']]
+    if shop == 'beta':  # Donors announce their devices to alpha.
+        yield 'same number: awaited, and the shipments', home.get('expected'), len(shipped)
+
+
+def laws_of_report(observer, shop):
+    """Each check takes another period."""
+    node, hub = observer.nodes[shop], observer.nodes['hub']
+    first, last = (f'{YEAR}-{month}' for month in PERIODS[
+        (len(observer.story.taken) + SHOPS.index(shop)) % len(PERIODS)])
+    report = node.trac('report', '--from', first, '--to', last)
+    figures, stock = read_table(report['figures']), read_table(report['stock'])
+    moved = {way: sum(int(number) for name, number in stock.items() if name.startswith(way))
+             for way in ('in_', 'out_')}
+    yield ('conservation: the report balances',
+           int(stock.get('start', 0)) + moved['in_'] - moved['out_'], int(stock.get('end', 0)))
+    yield ('same number: collected, in the figures and in the stock of the report',
+           int(stock.get('in_collected', 0)), int(figures['collected'] or 0))
+    page = node.page(f'/report?period={first}/{last}')
+    tiles = dict(re.findall(r'data-figure="(\w+)">[^<]*<strong>(?:≥.)?(\d+)', page))
+    yield ('same number: the figures of the report, on its page and in the command',
+           {name: tiles.get(name) for name in REPORTED}, {name: figures[name] for name in REPORTED})
+    table = ''.join(re.findall('<table id="stock">.*?</table>', page, re.S))
+    cells = [int(sign.replace('−', '-') + number) for sign, number in re.findall(
+        r'<th scope="row"><span>([+−]?)[^<]*</span></th><td[^>]*><span>(\d+)', table)] or [0]
+    yield ('conservation: the page of the report balances', [sum(cells[:-1]), cells[-1]],
+           [int(stock.get('end', 0))] * 2)
+    remote = hub.trac('report', '--from', first, '--to', last, '--member', shop)
+    public = ['collected', 'refurbished', 'given', 'reuse_rate', 'recycled', 'recycled_weight']
+    known = {row['id']: row['period']['value'] for row in remote['figures'] + remote['stock']
+             if row['id'] in [*public, *stock] and row['period']['value'] is not None}
+    yield ('same number: the report, at the hub and at the workshop', known,
+           {name: (figures | stock)[name] for name in known})
+    until_now = node.trac('report', '--from', last, '--to', f'{YEAR + 1}-12')
+    yield ('same number: the final stock of the report, and the devices that are here',
+           int(read_table(until_now['stock']).get('end', 0)),
+           node.trac('stock', '--limit', '1000')['found'])
+
+
+def law_of_ways(observer, world, shop):
+    rows = observer.read_departures(shop) - observer.departed_before[shop]
+    left = Counter(one.step.act for _, one in world.departures(shop))
+    yield ('counting: the departures in the stock of the report',
+           [rows['recycling'], rows['parts']], [left['recycled'], left['dismantled']])
 
 
 def laws_of_outputs(observer, world, own):
@@ -354,7 +422,9 @@ def laws_of_network(observer, world):
         yield from laws_of_workshop(world, shop, seen)
         yield from law_of_sales(observer, shop)
         yield from law_of_departures(observer, world, shop)
-    yield from laws_of_ready(observer)
+        yield from laws_of_stages(observer, shop)
+        yield from laws_of_report(observer, shop)
+        yield from law_of_ways(observer, world, shop)
     yield from laws_of_outputs(observer, world, own)
     for donor in DONOR_TYPES:
         proof = observer.certificate(donor, '--year', str(YEAR))
