@@ -10,7 +10,7 @@
 #include "store/db/row.h"
 
 /* The version of these rows and of the counting rules. Only the latter concerns other nodes. */
-#define FOLD_ROWS (16 << 16 | FOLD_RULES)
+#define FOLD_ROWS (17 << 16 | FOLD_RULES)
 
 /* The size of a prefix and a position. The position of its first event identifies a device. */
 #define DEVICE_KEY (1 + ENTRY_KEY_SIZE)

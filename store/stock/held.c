@@ -168,6 +168,7 @@ static void held_write(const struct held *h, struct buffer *out)
 		position_write(h->hidden, out);
 		write_u8(out, (uint8_t)(h->follows_sale | h->is_superseded << 1));
 	}
+	held_write_facts(h, out);
 	text_write(h->model, out);
 	text_write(h->serial, out);
 	text_write(h->disk, out);
@@ -199,6 +200,7 @@ bool held_read(struct span *row, unsigned number, struct held *out)
 		out->follows_sale = flags & 1;
 		out->is_superseded = flags & 2;
 	}
+	held_read_facts(&r, out);
 	text_read(&r, out->model, sizeof out->model);
 	text_read(&r, out->serial, sizeof out->serial);
 	text_read(&r, out->disk, sizeof out->disk);
@@ -290,7 +292,11 @@ static void write_life(const struct source *s, unsigned number, const struct lif
 	h->named = s->where(s->ctx, named);
 	h->lot = s->where(s->ctx, lot);
 	h->donor = s->where(s->ctx, donation);
-	set_specs(h, life_specs(s->lives, s->parts, number));
+	struct device_fact_source facts = device_fact_source(s->lives, s->parts,
+							     &s->lives->life[number], s->member);
+	facts.stay = life;
+	held_set_facts(h, &facts, s->where, s->ctx);
+	set_specs(h, facts.specs);
 	set_names(h, life, h->named.log ? named->event : NULL, since->event);
 	set_lot(h, lot);
 	set_donor(h, donation);
