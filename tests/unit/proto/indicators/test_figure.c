@@ -37,7 +37,7 @@ static void communes_have_a_department(void **state)
 
 /* The contributions, in order. */
 struct told {
-	struct contribution list[64];
+	struct contribution list[256];
 	unsigned count;
 	const struct life_input *elsewhere;    /* counted elsewhere, so not expected here */
 };
@@ -45,7 +45,7 @@ struct told {
 static void add(void *ctx, const struct contribution *c)
 {
 	struct told *t = ctx;
-	assert_in_range(t->count, 0, 63);
+	assert_in_range(t->count, 0, 255);
 	t->list[t->count++] = *c;
 }
 
@@ -93,7 +93,8 @@ static void a_life_counts_where_it_was_lived(void **state)
 	story_tell(s, "humanis", "made_available", LAPTOP DONATED
 		   " commune=97608 date=2025-01-01T00:30:00+03:00");
 	tell(s, &t);
-	assert_int_equal(t.count, 5);
+	assert_int_equal(t.count, 9); /* four are the arrivals and departures at two members */
+	assert_string_equal(find(&t, COUNT_DEPARTED)->party, PARTY_WORKSHOP);
 	const struct contribution *collected = find(&t, COUNT_COLLECTED);
 	assert_string_equal(collected->structure, "envie");
 	assert_string_equal(collected->department, "31");
@@ -116,8 +117,8 @@ static void a_life_counts_where_it_was_lived(void **state)
 	assert_int_equal(find(&t, COUNT_DELAY)->detail, 366);
 	/* cells are compared byte by byte, so padding must be equal, too */
 	tell(s, &again);
-	assert_int_equal(again.count, 5);
-	assert_memory_equal(&t.list, &again.list, 5 * sizeof *t.list);
+	assert_int_equal(again.count, 9);
+	assert_memory_equal(&t.list, &again.list, 9 * sizeof *t.list);
 	story_end(s);
 }
 
@@ -145,11 +146,12 @@ static void every_cycle_counts(void **state)
 	assert_int_equal(m[MEASURE_WEEE_GRAMS], 2500);
 	assert_string_equal(find(&t, COUNT_WEEE)->party, "732829320");
 	story_end(s);
-	/* a device that was never received is not counted */
+	/* a device that was never received counts only in the stock */
 	s = story_begin();
 	story_tell(s, "envie", "audited", LAPTOP "decision=reuse");
 	tell(s, &t);
-	assert_int_equal(t.count, 0);
+	assert_int_equal(t.count, 1);
+	assert_string_equal(find(&t, COUNT_ARRIVED)->party, PARTY_OTHER);
 	story_end(s);
 }
 
@@ -182,6 +184,8 @@ static void hub_and_member_do_not_sum(void **state)
 	tell(s, &t);
 	measure(&t, m);
 	assert_int_equal(m[MEASURE_COLLECTED], 20);
+	assert_int_equal(m[MEASURE_ARRIVED], 40);
+	assert_int_equal(m[MEASURE_DEPARTED], 23);
 	assert_int_equal(m[MEASURE_REFURBISHED], 17);
 	assert_int_equal(m[MEASURE_FATE + FATE_WEEE], 3);
 	assert_int_equal(m[MEASURE_FATE + FATE_STOCK], 17);
