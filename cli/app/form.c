@@ -32,9 +32,11 @@ struct action_context act_by(const struct visit *v)
 
 int form_answers(const struct visit *v, struct fields *out, struct fault *f)
 {
+	const bool has_shelf = fields_value(&v->args, ANSWER ANSWER_SHELF);
 	int rc = 0;
 	for (unsigned i = out->count; i-- > 0;) {
-		if (strcmp(out->at[i].name, TRAY_SENT) != 0)
+		const char *name = out->at[i].name;
+		if (strcmp(name, TRAY_SENT) != 0 && (has_shelf || strcmp(name, ANSWER_SHELF) != 0))
 			fields_drop_at(out, i);
 	}
 	for (unsigned i = 0; rc == 0 && i < v->args.count; i++) {

@@ -50,7 +50,7 @@ void form_answer_preview(struct visit *v, const char *sentence, const char *prob
 void form_answer_preview_with(struct visit *v, const char *sentence, const char *problem,
 			      json_t *more);
 /* The answers that were sent, by the names of their fields, in place of those in out; what a tray
- * remembers under TRAY_SENT stays. */
+ * remembers under TRAY_SENT stays, and so does its shelf unless one was sent. */
 int form_answers(const struct visit *v, struct fields *out, struct fault *f);
 /* For whom devices are looked up. */
 struct action_context act_by(const struct visit *v);

@@ -2,6 +2,7 @@
 // stays there.
 {
 	const MARGIN = 12                         // pixels around a form that is scrolled to
+	const TYPING_MS = 400                     // a longer pause ends a word
 	const parts = () => [...document.querySelectorAll(".act .question")]
 	const text = label => label ? label.textContent.trim() : ""
 
@@ -113,12 +114,32 @@
 
 	// A tray keeps its answers, for when the window is closed.
 	function onChange({ target }) {
-		const form = target.closest("form.act")
-		if (!form?.elements.tray)
+		if (!target.form?.elements.tray)
 			return
-		const body = new URLSearchParams(new FormData(form))
+		const body = new URLSearchParams(new FormData(target.form))
 		body.set("do", "keep")
 		queue = queue.then(() => reach("/tray", { method: "POST", body }))
+	}
+
+	// The list of a tray is compared with the shelf that is being typed. The form is not replaced.
+	let shelfTimer = null
+	function onShelf({ target }) {
+		if (target.name !== "a.shelf" || !target.form.elements.tray)
+			return
+		clearTimeout(shelfTimer)
+		shelfTimer = setTimeout(() => {
+			if (!target.isConnected || target.form.dataset.sent)
+				return
+			onChange({ target })
+			queue = queue.then(async () => {
+				const page = new DOMParser().parseFromString(await (await reach("/tray")).text(), "text/html")
+				const list = page.querySelector(".tray > .stack"), { top } = target.getBoundingClientRect()
+				if (!list || !target.isConnected)
+					return
+				document.querySelector(".tray > .stack").replaceWith(list)
+				scrollBy(0, target.getBoundingClientRect().top - top)
+			}).catch(console.error)
+		}, TYPING_MS)
 	}
 
 	// A half answered form is there again with its device.
@@ -160,6 +181,7 @@
 	}
 
 	document.addEventListener("input", onInput)
+	document.addEventListener("input", onShelf)
 	document.addEventListener("change", onChange)
 	document.addEventListener("click", onClick, true)
 	document.addEventListener("page", onPage)

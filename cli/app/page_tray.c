@@ -5,6 +5,7 @@
 
 #include "cli/app/device_page.h"
 #include "cli/app/form_edit.h"
+#include "cli/app/tray_shelf.h"
 #include "cli/core/actions/actions.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
@@ -34,12 +35,13 @@ struct load {
 	char reserved_for[TEXT_MAX + 1];   /* if all are reserved for the same person; else "" */
 	unsigned found, lacking_count; /* the expected devices that were scanned, and the others */
 	struct tray_item **lacking;    /* owned */
+	struct shelf_count counted;    /* if the tray has no shelf, its member `shelf` is NULL */
 	struct row {
 		const struct tray_item *item;
 		enum advice_severity how;
 		bool may_include;      /* it is left out unless the user insists */
 		char why[WHY_MAX];     /* what speaks against it */
-		char reserved_for[TEXT_MAX + 1];
+		struct placement placed;   /* read only if it matters */
 	} *row;                        /* owned; by device */
 };
 
@@ -114,7 +116,7 @@ static enum advice_severity judge(struct load *l, unsigned device, struct buffer
 	    && action_has_other_donor(&l->a, device, &l->donor, why))
 		return ADVICE_WARNING;
 	if (how != ADVICE_WARNING && is_promised(l, device)) {
-		const char *name = l->row[device].reserved_for;
+		const char *name = l->row[device].placed.reserved_for;
 		buffer_reset(why);
 		write_format(why, *name ? _("Reserved for %s") : _("This device is reserved."), name);
 		l->row[device].may_include = true;
@@ -134,20 +136,53 @@ static enum advice_severity judge(struct load *l, unsigned device, struct buffer
 	return ADVICE_NOTICE;
 }
 
-static int read_reservations(struct load *l, struct fault *f)
+static int read_placements(struct load *l, struct fault *f)
 {
 	bool is_same = true;
 	for (unsigned i = 0; i < l->a.count; i++) {
-		struct placement placed = { .device = "" };
-		if (l->a.device[i].known.place.is_reserved
-		    && action_read_placement(l->a.context.home, &l->a.device[i], &placed, f) < 0)
+		const struct form *s = &l->a.device[i];
+		struct placement *placed = &l->row[i].placed;
+		if ((s->known.place.is_reserved || (l->counted.shelf && form_is_ready(s)))
+		    && action_read_placement(l->a.context.home, s, placed, f) < 0)
 			return -1;
-		memcpy(l->row[i].reserved_for, placed.reserved_for, sizeof placed.reserved_for);
-		is_same &= !strcmp(placed.reserved_for, l->row->reserved_for);
+		if (!s->known.place.is_reserved)
+			placed->reserved_for[0] = '\0';
+		is_same &= !strcmp(placed->reserved_for, l->row->placed.reserved_for);
 	}
 	if (is_same)
-		memcpy(l->reserved_for, l->row->reserved_for, sizeof l->reserved_for);
+		memcpy(l->reserved_for, l->row->placed.reserved_for, sizeof l->reserved_for);
 	return 0;
+}
+
+/* The shelf of the action "Store", which the tray keeps after that is recorded. */
+static const char *find_shelf(const struct load *l)
+{
+	const char *shelf = l->mine ? fields_value(&l->mine->answers, ANSWER_SHELF) : NULL;
+	if (!shelf || (l->kind && l->kind->id != ACTION_STORED))
+		return NULL;
+	shelf += strspn(shelf, " ");
+	return *shelf && strlen(shelf) <= SHELF_NAME_MAX ? shelf : NULL;
+}
+
+/* Counts the scanned devices of the shelf, and notes where the others come from. */
+static int count_shelf(struct load *l, struct fault *f)
+{
+	struct shelf_count *c = &l->counted;
+	for (unsigned i = 0; i < l->a.count; i++) {
+		const struct form *s = &l->a.device[i];
+		struct row *r = &l->row[i];
+		if (device_has_left(s) || form_is_elsewhere(s) || is_again(&l->a, i))
+			continue;
+		if (shelf_is_same(r->placed.shelf, c->shelf)) {
+			c->scanned++;
+		} else if (r->how != ADVICE_WARNING) {
+			c->newcomers++;
+			if (!*r->why)
+				snprintf(r->why, WHY_MAX, *r->placed.shelf
+					 ? _("was on shelf %s") : _("had no shelf"), r->placed.shelf);
+		}
+	}
+	return shelf_count_ask(c, l->a.context.home, f);
 }
 
 /* Those that go along come first: a form is about the first devices of an act. */
@@ -184,8 +219,13 @@ static int choose(struct visit *v, const char *act, struct fault *f)
 	int rc = trays_open(&t, v->web->c->home, true, f);
 	struct tray *mine = rc == 0 ? tray_for(&t, visit_who(v)) : NULL;
 	if (mine && strcmp(mine->act, act) != 0) {
+		/* The count of a shelf continues. Otherwise, "success" of a repair is not that of a
+		 * wipe. */
+		if (!*mine->act && activity_parse_name(act) == ACTION_STORED)
+			fields_drop(&mine->answers, TRAY_FINISHED);
+		else
+			tray_forget_answers(mine);
 		snprintf(mine->act, sizeof mine->act, "%s", act);
-		tray_forget_answers(mine);     /* "success" of a repair is not that of a wipe */
 		rc = trays_save(&t, f);
 	}
 	trays_close(&t);
@@ -207,6 +247,7 @@ static int load_open(struct load *l, struct visit *v, struct fault *f)
 	l->mine = tray_of(&l->all, visit_who(v));
 	const unsigned most = l->mine ? l->mine->count : 0;
 	l->kind = l->mine && *l->mine->act ? action_named(l->mine->act) : NULL;
+	l->counted.shelf = find_shelf(l);
 	by.thing = l->kind && l->kind->id == ACTION_DISK_RECEIVED ? "disk" : "guess";
 	l->row = calloc(most + 1, sizeof *l->row);
 	code = calloc(most + 1, sizeof *code);
@@ -227,7 +268,7 @@ static int load_open(struct load *l, struct visit *v, struct fault *f)
 	if (l->has_donor)
 		rc = action_propose_donor(&l->donor, &l->mine->answers, f);
 	if (rc == 0)
-		rc = read_reservations(l, f);
+		rc = read_placements(l, f);
 	for (unsigned i = 0; rc == 0 && i < count; i++) {
 		struct buffer why;
 		buffer_init(&why, WHY_MAX - 1);
@@ -235,6 +276,8 @@ static int load_open(struct load *l, struct visit *v, struct fault *f)
 		snprintf(l->row[i].why, WHY_MAX, "%s", text_end(&why));
 		buffer_clear(&why);
 	}
+	if (rc == 0 && l->counted.shelf)
+		rc = count_shelf(l, f);
 	return rc == 0 ? sort_load(l, f) : -1;
 }
 
@@ -402,9 +445,10 @@ static void write_panel(struct visit *v, struct load *l)
 	if (l->goes) {
 		write_form(v, l, text_end(&tabs));
 	} else {
-		html(v,
-		     "<section class=\"card next\" id=\"act\">%s<p>%s</p>\n<div class=\"actions\">",
-		     text_end(&tabs),
+		html(v, "<section class=\"card next\" id=\"act\">%s", text_end(&tabs));
+		if (l->kind->id == ACTION_STORED)
+			shelf_write_question(v, l->counted.shelf);
+		html(v, "<p>%s</p>\n<div class=\"actions\">",
 		     l->a.count
 			     ? _("This action applies to none of these devices. The reason is "
 				 "shown beside each device.")
@@ -474,29 +518,23 @@ static int find_lacking(struct visit *v, struct load *l, struct fault *f)
 static void write_due(struct visit *v, const struct load *l)
 {
 	const unsigned here = l->found, due = here + l->lacking_count;
-	const bool is_stock = !l->kind;
 	if (!due)
 		return;
 	html(v, "<section class=\"card due\"><p><strong>");
 	html(v, _("%u of %u"), here, due);
 	html(v, "</strong>");
 	if (l->a.count > here)
-		html(v, is_stock ? _(", plus %u scanned here but recorded as being elsewhere")
-				 : _(", plus %u scanned but not on the list of expected devices"),
+		html(v, _(", plus %u scanned but not on the list of expected devices"),
 			l->a.count - here);
 	html(v, "</p>\n<progress max=\"%u\" value=\"%u\" aria-hidden=\"true\"></progress>\n", due,
 		here);
 	if (here < due) {
-		html(v, "<details%s><summary>", is_stock && here ? " open" : "");
+		html(v, "<details><summary>");
 		html(v, _("Not scanned yet: %u"), due - here);
 		html(v, "</summary>\n<p>");
 		for (unsigned i = 0; i < l->lacking_count && i < LACKING_MAX; i++)
 			html(v, "%s%s", i ? ", " : "", device_link(l->lacking[i]->code, ""));
-		html(v, "</p>\n");
-		if (is_stock && here)
-			tray_button(v, "lacking", "",
-				_("Start a new tray that lists only the missing devices"));
-		html(v, "</details>\n");
+		html(v, "</p></details>\n");
 	}
 	html(v, "</section>\n");
 }
@@ -569,6 +607,8 @@ static void write_load(struct visit *v, struct load *l)
 	html(v, "</div></header>\n");
 	write_sleep(v, l->mine);
 	write_due(v, l);
+	if (l->counted.shelf)
+		shelf_count_write(v, &l->counted, &l->a, !l->kind);
 	write_rows(v, l, l->goes, count,
 		   dngettext("trac", "%u is left out", "%u are left out", stay), "");
 	write_rows(v, l, 0, l->goes,
@@ -595,7 +635,6 @@ static void write_first(struct visit *v, const struct trays *all)
 		html(v, "<a class=\"button\" href=\"/tray?act=%s\">%s…</a>\n", activity_name(k->id),
 		     _(k->verb));
 	}
-	tray_button(v, "stock", "", _("Take stock: scan every device here"));
 	html(v, "</div></section>\n");
 	const size_t before = v->out.used;
 	html(v, "<section class=\"card\"><ul class=\"rows todo\">\n");
@@ -626,6 +665,7 @@ int tray_show(struct visit *v, struct selection *refused, struct fault *f)
 	action_clear(&l.a);
 	free(l.row);
 	free(l.lacking);
+	stock_clear(&l.counted.listed);
 	trays_close(&l.all);
 	return rc;
 }

@@ -76,6 +76,10 @@ int tray_recorded(struct visit *v, const struct selection *a, bool was_tray)
 		tray_next(mine);
 		tray_move(mine, TRAY_ON, TRAY_ON, clock_now_ms()); /* it does not fall asleep */
 	}
+	/* The page continues to show which devices of the shelf are missing. */
+	if (mine && was_tray && k->id == ACTION_STORED)
+		fields_set(&mine->answers, ANSWER_SHELF, visit_arg(v, ANSWER ANSWER_SHELF),
+			   &ignored);
 	if (mine && is_finished)
 		fields_set(&mine->answers, TRAY_FINISHED, "1", &ignored);
 	const unsigned load = was_tray ? tray_load(mine) : 0;
@@ -87,7 +91,7 @@ int tray_recorded(struct visit *v, const struct selection *a, bool was_tray)
 
 /* --- what its buttons do --- */
 
-/* An inventory or a delivery fills the tray with expected devices. The devices of one step, those
+/* A delivery fills the tray with expected devices. The devices of one step, those
  * that were never received, and the rest of a delivery that is closed, are put on it at once. */
 static int fill(struct visit *v, struct tray *mine, const char *what, int64_t now_ms,
 		struct fault *f)
@@ -95,13 +99,12 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 	const char *name = visit_arg(v, "code");
 	const bool closes = !strncmp(what, "close_", 6), is_lot = strstr(what, "lot");
 	const bool is_step = !strcmp(what, "step"), is_new = !strcmp(what, "unreceived");
-	const enum tray_place place = is_step || is_new ? TRAY_ON : TRAY_DUE;
 	const struct stock_query all = { .most = TRAY_ITEMS_MAX };
 	const struct lot_choice choice = { .lot = is_lot ? name : NULL,
 					   .donor = is_lot ? NULL : name };
 	struct stock s = { 0 };
 	struct lot_report r = { 0 };
-	const bool is_stock = place == TRAY_ON || !strcmp(what, "stock");
+	const bool is_stock = is_step || is_new;
 	if (!is_stock || is_new)
 		snprintf(mine->act, sizeof mine->act, closes ? "not_coming" : "received");
 	int rc = is_stock ? stock_ask(&s, v->web->c->home, &all, f)
@@ -109,8 +112,8 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 	for (unsigned i = 0; rc == 0 && i < s.count && tray_load(mine) < LOOKUP_LIST_MAX; i++) {
 		const char *device = *s.row[i].device ? s.row[i].device : s.row[i].reference;
 		if (is_new ? s.row[i].unreceived
-			   : !is_step || device_step(&s.row[i]) == device_step_named(name))
-			rc = tray_put(mine, device, place, now_ms, f);
+			   : device_step(&s.row[i]) == device_step_named(name))
+			rc = tray_put(mine, device, TRAY_ON, now_ms, f);
 	}
 	for (unsigned i = 0; rc == 0 && i < r.lot.count; i++) {
 		if (delivery_awaits(&r.lot.row[i]) && tray_load(mine) < LOOKUP_LIST_MAX)
@@ -124,20 +127,18 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 	return rc;
 }
 
-/* Keeps only the devices that were expected and not scanned. */
-static int keep_lacking(struct tray *mine, int64_t now_ms, struct fault *f)
+/* Starts a tray for the next shelf. A tray with unrecorded scans is set aside. */
+static int start_shelf(struct trays *t, struct tray *mine, const char *who, bool is_finished,
+		       struct fault *f)
 {
-	struct tray before = *mine;
-	int rc = 0;
-	mine->item = NULL;
-	mine->count = mine->room = 0;
-	for (unsigned i = 0; rc == 0 && i < before.count; i++) {
-		const char *code = before.item[i].code;
-		if (before.item[i].place == TRAY_DUE && !tray_find(&before, code, false))
-			rc = tray_put(mine, code, TRAY_ON, now_ms, f);
-	}
-	free(before.item);
-	return rc;
+	if (is_finished)
+		tray_empty(mine);
+	tray_set_aside(mine);
+	struct tray *new = tray_for(t, who);
+	if (!new)
+		return fault_set(f, FAULT_IO, "no memory");
+	snprintf(new->act, sizeof new->act, "%s", activity_name(ACTION_STORED));
+	return 0;
 }
 
 /* Sets the tray aside, and starts another with the devices that were scanned while it slept. */
@@ -210,7 +211,7 @@ static int change(struct visit *v, struct trays *t, const char *what, struct tra
 	struct tray *mine = tray_for(t, who);
 	if (!mine)
 		return fault_set(f, FAULT_IO, "no memory");
-	if (!strcmp(what, "keep"))
+	if (!strcmp(what, "keep") || !strcmp(what, "shelf"))
 		return form_answers(v, &mine->answers, f);
 	const bool is_finished = fields_value(&mine->answers, TRAY_FINISHED);
 	fields_drop(&mine->answers, TRAY_FINISHED);
@@ -221,8 +222,8 @@ static int change(struct visit *v, struct trays *t, const char *what, struct tra
 		fields_drop(&mine->answers, TRAY_SENT);
 	if (!strcmp(what, "sure"))
 		return tray_put(mine, code, TRAY_SURE, now_ms, f);
-	if (!strcmp(what, "lacking"))
-		return keep_lacking(mine, now_ms, f);
+	if (!strcmp(what, "stock"))
+		return start_shelf(t, mine, who, is_finished, f);
 	if (!strcmp(what, "apart"))
 		return part(t, mine, who, now_ms, f);
 	if (!strcmp(what, "same") && strrchr(code, '=')) { /* "5CG8I23ABC=5CG8123ABC" */
@@ -252,7 +253,7 @@ static int change(struct visit *v, struct trays *t, const char *what, struct tra
 
 static int web_tray(struct visit *v, struct fault *f)
 {
-	static const char *const fills[] = { "step",       "stock",     "lot",        "donor",
+	static const char *const fills[] = { "step",       "lot",       "donor",
 					     "unreceived", "close_lot", "close_donor" };
 	const char *what = visit_arg(v, "do");
 	struct tray filled = { .count = 0 };

@@ -12,7 +12,7 @@
 
 /* Who was away for longer may have forgotten what lies there: it sleeps. */
 #define TRAY_SLEEPS_MS (30 * 60000)
-/* A stock that is taken, and more. */
+/* The expected devices of a large delivery, and more. */
 #define TRAY_ITEMS_MAX 20000
 
 /* Among the answers, once for each time that the last action was sent: "tested ID". These outlive
