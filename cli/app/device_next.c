@@ -21,6 +21,24 @@ static bool applies_to_any(const struct selection *a, const struct action *k)
 	return a->count == 0 && k->group != GROUP_NONE;
 }
 
+static bool are_all_ready(const struct selection *a)
+{
+	unsigned ready = 0;
+	for (unsigned i = 0; i < a->count; i++)
+		ready += a->device[i].known.status.is_ready;
+	return ready && ready == a->count;
+}
+
+/* An action that has a host is listed only if the form of the host is of no use. */
+static bool is_listed(const struct selection *a, const struct action *k)
+{
+	if (!applies_to_any(a, k))
+		return false;
+	if (!k->host || !applies_to_any(a, k->host))
+		return true;
+	return k->host->id == ACTION_READY && are_all_ready(a);
+}
+
 void device_write_actions(struct visit *v, const struct selection *a, const char *path)
 {
 	static const char *const title[GROUP_NONE] = {
@@ -34,7 +52,7 @@ void device_write_actions(struct visit *v, const struct selection *a, const char
 	for (unsigned group = 0; group < GROUP_NONE; group++) {
 		unsigned count = 0;
 		for (unsigned i = 0; (k = action_get(i)); i++) {
-			if (k->group != group || !applies_to_any(a, k))
+			if (k->group != group || !is_listed(a, k))
 				continue;
 			if (count++ == 0)
 				html(v, "<div><h3>%s</h3>\n",
@@ -188,16 +206,37 @@ static void write_gather(struct visit *v)
 				    seen));
 }
 
+/* Returns the HTML of the page's query, up to the name of an action. */
+static const char *action_query(const struct visit *v, const struct device_page *p)
+{
+	const char *thing = p->act->context.thing, *settled = "";
+	if (*thing)
+		settled = strcmp(thing, "disk") ? "thing=device&amp;" : "thing=disk&amp;";
+	return ui_text("?%s%sact=", settled, *visit_arg(v, "new") ? "new=1&amp;" : "");
+}
+
+static const char *tab(const char *path, const struct action *k, const struct action *current)
+{
+	return ui_text("<a href=\"%s%s\"%s>%s</a>\n", path, activity_name(k->id),
+		       k == current ? " aria-current=\"true\"" : "", _(k->verb));
+}
+
+const char *device_action_tabs(const struct visit *v, const struct device_page *p,
+			       const struct action *k)
+{
+	const struct action *other = action_alternative(k);
+	if (!other || !applies_to_any(p->act, other))
+		return NULL;
+	const char *path = ui_text("/device/%s%s", coded(p->form->typed), action_query(v, p));
+	return ui_text("<nav class=\"tabs\" aria-label=\"%s\">%s%s</nav>\n", _("Choose an action"),
+		       tab(path, k->host ? other : k, k), tab(path, k->host ? k : other, k));
+}
+
 void device_write_next(struct visit *v, const struct device_page *p)
 {
 	struct action_offer offer[ACTION_OFFERS_MAX];
 	const unsigned count = action_find_offers(p->form, offer);
-	char path[TEXT_MAX + 40];
-	snprintf(path, sizeof path, "?%s%sact=",
-		 !strcmp(p->act->context.thing, "disk") ? "thing=disk&amp;"
-		 : *p->act->context.thing               ? "thing=device&amp;"
-							: "",
-		 *visit_arg(v, "new") ? "new=1&amp;" : "");
+	const char *path = action_query(v, p);
 	html(v, "<section class=\"card next\">\n<header><h2>%s</h2></header>\n",
 	     count ? next_title(p, action_get(offer->id)) : _("No next step"));
 	const bool is_again = write_again(v, p->act);

@@ -59,6 +59,9 @@ void device_write_history(struct visit *v, const struct device_page *p);
 
 /* The card with what usually comes next. */
 void device_write_next(struct visit *v, const struct device_page *p);
+/* Returns the tabs that switch between an action and its alternative, or NULL if it has none. */
+const char *device_action_tabs(const struct visit *v, const struct device_page *p,
+			       const struct action *k);
 /* Links to the forms of the actions that apply to any of the devices, by group. path: of the page,
  * up to the action's name. */
 void device_write_actions(struct visit *v, const struct selection *a, const char *path);

@@ -217,6 +217,40 @@ static void write_question(struct visit *v, const struct act_form *f, const stru
 	html(v, has_choices ? "</fieldset>\n" : "</div>\n");
 }
 
+/* Writes a question of another kind of event, for which nothing is proposed. */
+static void write_borrowed(struct visit *v, const struct act_form *f, const char *kind,
+			   const char *field, const char *when)
+{
+	const ProtobufCFieldDescriptor *d = form_field(kind_by_name(kind), field);
+	const char *value = fields_value(f->answers, field);
+	struct form_question q;
+	form_step_about(kind, field, f->answers, &q.step);
+	snprintf(q.value, sizeof q.value, "%s", value ? value : "");
+	if (d->type != PROTOBUF_C_TYPE_ENUM) {
+		html(v, "<div class=\"question\"%s><label><span>%s</span><input name=\"" ANSWER "%s\" "
+			"autocomplete=\"off\" value=\"%s\"></label></div>\n", when, _(q.step.ask),
+			field, foreign(q.value));
+		return;
+	}
+	html(v, "<fieldset class=\"question\"%s><legend>%s</legend>\n<div class=\"chips\">\n", when,
+		_(q.step.ask));
+	for (int i = 1; word_of(d->descriptor, i, false); i++)
+		write_choice(v, &q, d->descriptor, i, false);
+	write_chip(v, field, "", _("not stated"), false, !*q.value);
+	html(v, "</div></fieldset>\n");
+}
+
+static void write_preparation(struct visit *v, const struct act_form *f)
+{
+	static const char with_system[] = " data-when=\"" ANSWER_SYSTEM "\"";
+	write_borrowed(v, f, "graded", ANSWER_GRADE, "");
+	html(v, "<div class=\"even\">\n");
+	write_borrowed(v, f, "os_installed", ANSWER_SYSTEM, "");
+	write_borrowed(v, f, "os_installed", ANSWER_SYSTEM_VERSION, with_system);
+	html(v, "</div>\n");
+	write_borrowed(v, f, "os_installed", ANSWER_LICENCE, with_system);
+}
+
 /* Whether nobody is asked: the act says it, each device has its own, or form_write_details() asks
  * it in another way. */
 static bool is_said(const struct act_form *f, const char *field)
@@ -471,6 +505,8 @@ static void write_form(struct visit *v, const struct act_form *f)
 	form_write_request(v, f);
 	write_person(v, f);
 	write_some(v, f, opened, false);
+	if (f->kind->id == ACTION_READY)
+		write_preparation(v, f);
 	if (!*f->s->commune)
 		html(v, "<div class=\"question\" data-needed><label><span>%s</span><input name=\""
 			ANSWER "commune\" autocomplete=\"on\"></label></div>\n",

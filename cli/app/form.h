@@ -18,7 +18,7 @@ struct act_form {
 	const struct fields *answers;  /* that were given before */
 	const char *close;             /* the page without the form */
 	bool is_tray;                  /* they lie on a tray, which keeps the answers */
-	const char *tabs;              /* of a tray: HTML at the top of the card */
+	const char *tabs;              /* HTML at the top of the card, or NULL */
 	unsigned left_out;             /* of a tray: devices that the action does not include */
 	const char *recipient, *shelf; /* proposed answers; NULL or "": none */
 	const char *requests;          /* the tab of /requests to return to; NULL: none */

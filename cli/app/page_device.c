@@ -175,6 +175,7 @@ static void write_form(struct visit *v, const struct device_page *p, const struc
 					  .kind = k,
 					  .answers = answers,
 					  .close = close,
+					  .tabs = device_action_tabs(v, p, k),
 					  .recipient = reserved_for,
 					  .shelf = device_has_left(p->form) ? ""
 									    : p->placement.shelf });

@@ -374,17 +374,18 @@ static void write_choice(struct visit *v, const struct load *l)
 	html(v, "</details></div></section>\n");
 }
 
-/* The chosen action and the likely ones with a short name, in the order of work. */
+/* The chosen action, its alternative, and the likely ones with a short name, in the order of work. */
 static void write_tabs(const struct load *l, struct buffer *out)
 {
 	const struct action *likely[LIKELY_MAX], *k;
 	unsigned count = find_likely(l, likely);
 	bool is_tab[KINDS_MAX] = { false };
 	size_t room = TAB_BYTES;
-	for (unsigned i = 0; i <= count; i++) {
-		k = i ? likely[i - 1] : l->kind;
-		const size_t size = strlen(_(k->verb)) + 3;
-		if (is_tab[k->id] || (i && size > room))
+	const struct action *const chosen[] = { l->kind, action_alternative(l->kind) };
+	for (unsigned i = 0; i < count + 2; i++) {
+		k = i < 2 ? chosen[i] : likely[i - 2];
+		const size_t size = k ? strlen(_(k->verb)) + 3 : 0;
+		if (!k || is_tab[k->id] || (i >= 2 && size > room))
 			continue;
 		is_tab[k->id] = true;
 		room -= size < room ? size : room;

@@ -40,6 +40,7 @@ struct action {
 	bool is_gift;             /* The devices come from a donor, who may have a name. */
 	bool hands_over;          /* The devices go to a recipient, who may have a name. */
 	bool takes_request, takes_shelf, takes_due; /* Its form has these answers. */
+	const struct action *host; /* Menus list this action in its place. It may be NULL. */
 };
 
 /* Each function that finds an action returns NULL if there is none with a form. */
@@ -49,6 +50,8 @@ const struct action *action_named(const char *name);
 /* Finds an action by its name, label or verb, or by a synonym, in any language. */
 const struct action *action_typed(const char *word);
 const struct action *action_of_event(const struct fields *event);
+/* Returns the action to which the form of this one can switch, such as "Rent out" for "Lend". */
+const struct action *action_alternative(const struct action *action);
 const struct kind *action_kind(const struct action *action);
 /* Returns true if the device is no longer at the workshop after the action. */
 bool action_takes_away(const struct action *action);

@@ -167,6 +167,7 @@ int answers_list_events(const struct selection *a, const struct action_request *
 		const struct answered_event further = { .device = s };
 		const struct answered_event own = { s, q->action, .answers = &filled->answers[i] };
 		if (answered_add(out, further, &s->removal, f) < 0
+		    || (q->action->id == ACTION_READY && preparation_add(s, q, out, f) < 0)
 		    || share_add(a, i, q->id, own, out, f) < 0
 		    || answered_add(out, further, &filled->inventory[i], f) < 0)
 			return -1;

@@ -1,5 +1,6 @@
 /* Turns an action into an entry of the activity, and such an entry into a sentence. */
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/core/actions/internal.h"
@@ -38,6 +39,22 @@ static void add_common_answers(const struct selection *a, const struct action *k
 	fields_clear(&same);
 }
 
+static void add_preparation(const struct fields *answers, struct fields *out)
+{
+	const char *grade = fields_value(answers, ANSWER_GRADE);
+	const char *system = fields_value(answers, ANSWER_SYSTEM);
+	const char *version = fields_value(answers, ANSWER_SYSTEM_VERSION);
+	char text[FORM_LINE_MAX + 1];
+	struct fault ignored; /* The sentence is then shorter. */
+	if (grade && *grade)
+		fields_add(out, ANSWER_GRADE, grade, &ignored);
+	if (!system || !system[strspn(system, " ")])
+		return;
+	snprintf(text, sizeof text, version && *version ? "%s %s" : "%s", system, version);
+	if (!strchr(text, '\t'))
+		fields_add(out, ANSWER_SYSTEM, text, &ignored);
+}
+
 /* Adds the answers that are not to questions of the event. */
 static void add_other_answers(const struct selection *a, const struct action_request *q,
 			      struct fields *out)
@@ -53,6 +70,8 @@ static void add_other_answers(const struct selection *a, const struct action_req
 		has_computer |= disk_count_applies(selection_device_type(s, &s->event));
 	if (q->action->id == ACTION_RECEIVED && has_computer && disks && isdigit(*disks))
 		fields_add(out, ANSWER_DISK_COUNT, disks, &ignored);
+	if (q->action->id == ACTION_READY)
+		add_preparation(q->answers, out);
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		const char *value = fields_value(q->answers, names[i]);
 		if (value && *value && !strchr(value, '\t')
@@ -157,17 +176,44 @@ bool action_describes_field(const char *field)
 	return strncmp(field, "medium.", 7) != 0;
 }
 
+/* Returns false unless the answer is one of those that add_other_answers() adds beside an event. */
+static bool write_other_answer(const struct action *k, const char *field, const char *value,
+			       struct buffer *out)
+{
+	char day[TIME_TEXT];
+	if (!strcmp(field, ANSWER_DAY))
+		write_format(out, _(", on %s"), day_format(value, day));
+	else if (!strcmp(field, ANSWER_DUE))
+		write_format(out, _(", due back on %s"), day_format(value, day));
+	else if (!strcmp(field, ANSWER_DISK_COUNT))
+		write_format(out, ", %s", edit_disks_label(value));
+	else if (!strcmp(field, ANSWER_SHELF))
+		write_format(out, _(", shelf %s"), value);
+	else if (!strcmp(field, ANSWER_RESERVED_FOR))
+		write_format(out, *value ? _(" for %s") : "%s", value);
+	else if (!strcmp(field, ANSWER_REPLACES))
+		write_format(out, _(", as a replacement for device %s"), value);
+	else if (k->id == ACTION_READY && !strcmp(field, ANSWER_GRADE))
+		write_format(out, _(", grade %c"), toupper((unsigned char)*value));
+	else if (k->id == ACTION_READY && !strcmp(field, ANSWER_SYSTEM))
+		write_format(out, ", %s", value);
+	else
+		return false;
+	return true;
+}
+
 void action_describe_answer(const struct action *k, const char *field, const char *value,
 			    bool french, struct buffer *out)
 {
 	const ProtobufCFieldDescriptor *d = form_field(action_kind(k), field);
-	char day[TIME_TEXT];
 	/* The name of a reset already states its technique and its success. */
 	if (k->id == ACTION_RESET
 	    && (!strcmp(field, "technique")
 		|| (!strcmp(field, "result") && !strcmp(value, "success"))))
 		return;
 	if (k->id == ACTION_DISK_CHANGED && !strcmp(field, "component"))
+		return;
+	if (k->id != ACTION_EDITED && write_other_answer(k, field, value, out))
 		return;
 	if (k->id == ACTION_EDITED) {
 		edit_write_answer(field, value, french, out);
@@ -179,23 +225,12 @@ void action_describe_answer(const struct action *k, const char *field, const cha
 		write_format(out, "%s",
 			     strcmp(value, "new") != 0 ? _(", with a used part")
 						       : _(", with a new part"));
-	} else if (!strcmp(field, ANSWER_DAY) || !strcmp(field, ANSWER_DUE)) {
-		write_format(out, !strcmp(field, ANSWER_DUE) ? _(", due back on %s") : _(", on %s"),
-			     day_format(value, day));
 	} else if (k->id == ACTION_SENT && !strcmp(field, "nature")) {
 		write_format(out, "%s",
 			     word_value(&trac__transfer_nature__descriptor, value)
 					     == TRAC__TRANSFER_NATURE__OWNERSHIP
 				     ? _(", as its property")
 				     : _(", in its custody"));
-	} else if (!strcmp(field, ANSWER_DISK_COUNT)) {
-		write_format(out, ", %s", edit_disks_label(value));
-	} else if (!strcmp(field, ANSWER_SHELF)) {
-		write_format(out, _(", shelf %s"), value);
-	} else if (!strcmp(field, ANSWER_RESERVED_FOR)) {
-		write_format(out, *value ? _(" for %s") : "%s", value);
-	} else if (!strcmp(field, ANSWER_REPLACES)) {
-		write_format(out, _(", as a replacement for device %s"), value);
 	} else if (!strcmp(field, FIELD_ENCRYPTED)) {
 		write_format(out, "%s",
 			     strcmp(value, "yes") != 0 ? _(", storage not encrypted")

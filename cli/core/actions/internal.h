@@ -75,6 +75,12 @@ void answers_clear(struct filled_forms *filled);
 /* Adds the errors to the notes, for the entrances that show one text. Returns -1. */
 int answers_refuse(struct selection *a, struct fault *f);
 
+/* --- preparation.c --- */
+
+/* Appends the events for the system and the grade that the answers of a declaration state. */
+int preparation_add(const struct form *device, const struct action_request *q,
+		    struct answered_events *out, struct fault *f);
+
 /* --- disk_change.c --- */
 
 /* Moves the fields about the old disk from a statement to `removal`, and copies those that both

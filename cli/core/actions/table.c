@@ -47,22 +47,25 @@ static const struct action table[ACTIONS_WITH_FORM] = {
 	    ngettext("Lost or stolen", "Lost or stolen")),
 	ROW(ARRIVED, TRANSFER_RECEIVED, ARRIVAL, N_("Receive from a workshop"),
 	    ngettext("Arrived from a workshop", "Arrived from a workshop")),
-	ROW(SORTED, AUDITED, WORK, N_("Examine"), ngettext("Sorted", "Sorted")),
+	ROW(SORTED, AUDITED, WORK, N_("Examine"), ngettext("Sorted", "Sorted"),
+	    .host = &table[ACTION_TESTED]),
 	/* Only trac scan describes a device. Pages edit it. */
 	ROW(DESCRIBED, IDENTIFIED, NONE, N_("Edit"), ngettext("Described", "Described")),
 	ROW(EDITED, IDENTIFIED, WORK, N_("Edit"), ngettext("Edited", "Edited")),
 	ROW(UPGRADED, UPGRADED, WORK, N_("Upgrade"), ngettext("Upgraded", "Upgraded")),
 	ROW(INSTALLED, OS_INSTALLED, WORK, N_("Install a system"),
-	    ngettext("System installed", "Systems installed")),
-	ROW(GRADED, GRADED, WORK, N_("Give a grade"), ngettext("Graded", "Graded")),
+	    ngettext("System installed", "Systems installed"), .host = &table[ACTION_READY]),
+	ROW(GRADED, GRADED, WORK, N_("Give a grade"), ngettext("Graded", "Graded"),
+	    .host = &table[ACTION_READY]),
 	ROW(RESERVED, RESERVED, DEPARTURE, N_("Reserve"), ngettext("Reserved", "Reserved"),
 	    .takes_request = true, .takes_shelf = true),
 	ROW(SOLD_DEAR, MADE_AVAILABLE, DEPARTURE, N_("Sell at the market price"),
 	    ngettext("Sold at the market price", "Sold at the market price"), .field = "mode",
-	    .word = "market_sale", .hands_over = true, .takes_request = true),
+	    .word = "market_sale", .hands_over = true, .takes_request = true,
+	    .host = &table[ACTION_SOLD]),
 	ROW(RENTED, MADE_AVAILABLE, DEPARTURE, N_("Rent out"), ngettext("Rented out", "Rented out"),
 	    .field = "mode", .word = "rental", .hands_over = true, .takes_request = true,
-	    .takes_due = true),
+	    .takes_due = true, .host = &table[ACTION_LENT]),
 	ROW(REFUSED, INTAKE_REFUSED, ARRIVAL, N_("Refuse"), ngettext("Refused", "Refused")),
 	ROW(NOT_COMING, RECEIVED, ARRIVAL, N_("Will not come"),
 	    ngettext("Reported missing", "Reported missing"), .field = "discrepancy",
@@ -96,6 +99,18 @@ static const struct action table[ACTIONS_WITH_FORM] = {
 const struct action *action_get(enum action_id id)
 {
 	return id < ACTIONS_WITH_FORM ? &table[id] : NULL;
+}
+
+const struct action *action_alternative(const struct action *action)
+{
+	/* The form of a declaration has the questions of the actions that it hosts. */
+	if (action->id == ACTION_READY || action->host == &table[ACTION_READY])
+		return NULL;
+	for (const struct action *a = table; a < table + ACTIONS_WITH_FORM; a++) {
+		if (a->host == action)
+			return a;
+	}
+	return action->host;
 }
 
 const struct kind *action_kind(const struct action *action)

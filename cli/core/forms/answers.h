@@ -16,6 +16,12 @@
 /* The device in after-sales that a replacement replaces. */
 #define ANSWER_REPLACES "replaces"
 
+/* The grade and the system that accompany a declaration, each as an event of its own. */
+#define ANSWER_GRADE "grade"
+#define ANSWER_SYSTEM "system"
+#define ANSWER_SYSTEM_VERSION "version"
+#define ANSWER_LICENCE "licence"
+
 /* The placement of a device (store/private/placements.h). */
 #define ANSWER_SHELF "shelf"
 #define ANSWER_DUE "due"

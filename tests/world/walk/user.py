@@ -40,6 +40,9 @@ DECISIVE = {'mode', 'recipient_type', 'public', 'result', 'reason', 'component',
 # These techniques cannot be true of that type of disk.
 IMPOSSIBLE = {'hdd': {'block_erase', 'nvme_format'}, 'ssd': {'nvme_format'},
               'emmc': {'ata_secure_erase', 'nvme_format'}, 'other': set()}
+# Menus omit these actions. The form of the host has a tab or questions for each.
+HOSTED = {'sold_dear': 'sold', 'rented': 'lent', 'sorted': 'tested', 'graded': 'ready',
+          'installed': 'ready'}
 IN_TRAY = {'received', 'tested', 'ready', 'stored', 'given', 'lent', 'sent', 'recycled', 'graded',
            'reset'}
 
@@ -137,7 +140,9 @@ class Story:
     def offers(self, step):
         """Returns the actions on the page of the step's device, the suggested ones first."""
         page = self.go_to(step.shop).page(self.path(step))
-        return re.findall(r'href="\?(?:thing=disk&amp;)?act=(\w+)', page)
+        listed = re.findall(r'href="\?(?:thing=disk&amp;)?act=(\w+)', page)
+        hosted = [act for act, host in HOSTED.items() if host in listed and act not in listed]
+        return listed + hosted
 
     def form(self, step):
         """Returns the form of a step, which is empty if the application does not offer it."""
