@@ -289,6 +289,15 @@ static void write_some(struct visit *v, const struct act_form *f,
 	}
 }
 
+void form_write_extras(struct visit *v, const char *name, const char *value)
+{
+	html(v, "<div class=\"question\"><label><span>%s</span> <small>%s</small><input name=\"%s\" "
+		"autocomplete=\"off\" maxlength=\"%d\" value=\"%s\"></label></div>\n",
+		_("Things without a serial number"),
+		_("For example, 3 chargers. This text is printed, and is not sent to the network."),
+		name, EXTRAS_MAX, foreign(value ? value : ""));
+}
+
 /* The title of the fold lists its questions, with what is recorded unless somebody changes it. */
 static void write_aside(struct visit *v, const struct act_form *f,
 			const struct form_question *opened)
@@ -314,6 +323,8 @@ static void write_aside(struct visit *v, const struct act_form *f,
 	}
 	const bool has_household = f->kind->takes_request && f->kind->hands_over;
 	const char *request = fields_value(f->answers, ANSWER_REQUEST);
+	if (action_has_delivery_note(f->kind))
+		write_format(text, "%s%s", text->used ? ", " : "", _("accessories"));
 	if (has_household)
 		write_format(text, "%s%s…", text->used ? ", " : "",
 			     field_label(ANSWER_PRESCRIBER, v->page.french));
@@ -323,6 +334,8 @@ static void write_aside(struct visit *v, const struct act_form *f,
 		"<div class=\"stack\">\n", request && *request ? " open" : "", _("More:"),
 		foreign(text_end(text)));
 	write_some(v, f, opened, true);
+	if (action_has_delivery_note(f->kind))
+		form_write_extras(v, ANSWER ANSWER_EXTRAS, fields_value(f->answers, ANSWER_EXTRAS));
 	if (has_household) {
 		form_write_prescriber(v, f->answers, _("Prescriber"));
 		form_write_household(v, f->answers, ANSWER_HOUSEHOLD_COMMUNE);

@@ -39,6 +39,8 @@ bool form_asks_old_disk(const struct act_form *f);
 void form_write_request(struct visit *v, const struct act_form *f);
 void form_write_household(struct visit *v, const struct fields *answers, const char *commune_name);
 void form_write_prescriber(struct visit *v, const struct fields *answers, const char *label);
+/* The field for the things without a serial number. `value` may be NULL. */
+void form_write_extras(struct visit *v, const char *name, const char *value);
 /* Begins the block with the sentence that form.js keeps up to date, and leaves its paragraph open.
  * `head` is HTML. */
 void form_begin_sentence(struct visit *v, const char *head);

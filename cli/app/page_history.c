@@ -50,7 +50,7 @@ static void write_paper(struct visit *v, const struct activity_entry *one)
 		html(v, "%s",
 		     ui_link("quiet", "", ui_text("/receipt?act=%s", coded(one->id)),
 			     _("Receipt…")));
-	if (!k || !v->who->is_here || (!k->hands_over && k->id != ACTION_SENT))
+	if (!k || !v->who->is_here || !action_has_delivery_note(k))
 		return;
 	form_about(v, "/print/delivery", FORM_ONE, "act", one->id);
 	html(v, "<button class=\"quiet\">%s</button></form>\n", _("Delivery note"));

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/app/devices.h"
+#include "cli/app/form.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/web/tablets.h"
@@ -43,6 +44,7 @@ static void write_form(struct visit *v, const struct receipt_proposal *p)
 	for (const struct receipt_item *item = p->item; item < p->item + p->count; item++)
 		write_item(v, item);
 	html(v, "</fieldset>\n");
+	form_write_extras(v, ANSWER_EXTRAS, NULL);
 	if (p->left)
 		ui_note(v, UI_WARN, "",
 			ui_text(_("The receipt is full. Make another one for the other devices (%u)."),
@@ -81,6 +83,7 @@ static int propose(struct visit *v, struct fault *f)
 					   .action = optional(v, "act"),
 					   .day = optional(v, "day"),
 					   .lot = optional(v, "lot"),
+					   .extras = v->is_post ? optional(v, ANSWER_EXTRAS) : NULL,
 					   .ticked = optional(v, "listed") ? &v->args : NULL };
 	struct receipt_proposal p;
 	char reference[REFERENCE_MAX];
@@ -135,6 +138,9 @@ static void write_receipt(struct visit *v, const struct receipt *r)
 	write_count(v, "erased", _("Data erased"), s->clean);
 	write_count(v, "used", _("Devices reused or ready"), s->used);
 	html(v, "</ul>\n");
+	if (*r->extras)
+		html(v, "<p>%s</p>\n",
+		     ui_text(_("Also included, without a serial number: %s"), foreign(r->extras)));
 	struct buffer *gaps = text_new();
 	view_write_gaps(&r->query.view, v->page.french, gaps);
 	if (gaps->used)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/app/form.h"
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
@@ -292,6 +293,7 @@ static int make_delivery(struct visit *v, struct fault *f)
 		.devices = { .lot = filled(v, "lot"), .act = filled(v, "act"),
 			     .list = has_list ? list : NULL },
 		.to = filled(v, "to"), .warranty = filled(v, "warranty"),
+		.extras = filled(v, ANSWER_EXTRAS),
 	};
 	return task_start_work(v, N_("Delivery note"), write_delivery, &r, folder, "",
 			       show_delivery, f);
@@ -304,6 +306,7 @@ static void ask_delivery(struct visit *v)
 	ask(v, "lot", _("or a lot"), "");
 	ask(v, "to", _("Delivered to"), "");
 	ask(v, "warranty", _("Warranty in months"), " type=\"number\" min=\"1\" max=\"120\"");
+	form_write_extras(v, ANSWER_EXTRAS, NULL);
 	form_finish(v, "", _("Create the delivery note"));
 }
 

@@ -18,6 +18,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 			     .device_count = (unsigned)a->count },
 		.to = given(a, "to"),
 		.warranty = given(a, "warranty"),
+		.extras = given(a, "extras"),
 		.path = given(a, "pdf") ? given(a, "pdf") : "delivery.pdf",
 		.french = c->french,
 	};
@@ -52,6 +53,8 @@ static const struct option_row option[] = {
 	{ "warranty", 'w', "MONTHS", false,
 	  N_("the warranty to print for devices that have no "
 	     "recorded warranty") },
+	{ "extras", 0, "TEXT", false,
+	  N_("one line about things without a serial number, such as chargers") },
 	{ "pdf", 'o', "FILE", false, N_("the file to write (default: delivery.pdf)") },
 	{ NULL, 0, NULL, false, NULL },
 };

@@ -47,14 +47,15 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	const struct receipt_request q = { .home = c->home,
 					   .donor = given(a, "donor"),
 					   .day = given(a, "date"),
-					   .lot = given(a, "lot") };
+					   .lot = given(a, "lot"),
+					   .extras = given(a, "extras") };
 	const char *path = given(a, "output");
 	struct buffer pdf = { .max = PDF_BYTES_MAX };
 	struct receipt_proposal p = { 0 };
 	struct receipt r = { 0 };
 	char reference[REFERENCE_MAX];
 	int rc = -1;
-	if (!path || (a->count ? q.donor || q.day || q.lot : !q.donor))
+	if (!path || (a->count ? q.donor || q.day || q.lot || q.extras : !q.donor))
 		return fault_set(
 			f, FAULT_USAGE,
 			"specify a file, and either a donor or an earlier receipt: "
@@ -79,6 +80,8 @@ static const struct option_row option[] = {
 	{ "donor", 'd', "DONOR", false, N_("the donor's SIRET, SIREN, RNA or name") },
 	{ "date", 0, "DAY", false, N_("the day of the arrivals (default: the donor's last one)") },
 	{ "lot", 'l', "LOT", false, N_("select the arrivals of this lot, on any day") },
+	{ "extras", 0, "TEXT", false,
+	  N_("one line about things without a serial number, such as chargers") },
 	{ "output", 'o', "FILE", false, N_("the PDF to write") },
 	{ NULL, 0, NULL, false, NULL },
 };

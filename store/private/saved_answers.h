@@ -23,6 +23,8 @@
 /* The key is a code of the address book, a slash and a number. The value is another text by which
  * events name that donor. SAVED_DONOR_TYPE also takes such a code. */
 #define SAVED_DONOR_ALIAS "donor-alias"
+/* By the reference of a receipt: its line about things without a serial number. */
+#define SAVED_RECEIPT_EXTRAS "receipt-extras"
 /* By the key of an agreement: its name. By that key and a year: its terms (cli/report). */
 #define SAVED_AGREEMENT "agreement"
 #define SAVED_AGREEMENT_TERMS "agreement-terms"

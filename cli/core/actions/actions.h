@@ -55,6 +55,7 @@ const struct action *action_alternative(const struct action *action);
 const struct kind *action_kind(const struct action *action);
 /* Returns true if the device is no longer at the workshop after the action. */
 bool action_takes_away(const struct action *action);
+bool action_has_delivery_note(const struct action *action);
 
 /* --- advice for one device; these functions perform no I/O --- */
 

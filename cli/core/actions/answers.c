@@ -149,6 +149,8 @@ int answers_fill(struct selection *a, const struct action_request *q, struct fil
 	*out = (struct filled_forms){ a->count,
 				      .answers = calloc(a->count + 1, sizeof *out->answers),
 				      .inventory = calloc(a->count + 1, sizeof *out->inventory) };
+	if (form_check_extras(fields_value(q->answers, ANSWER_EXTRAS), f) < 0)
+		return -1;
 	if (q->action->id == ACTION_REPLACEMENT && fill_replaced(a, q, &out->replaced, f) < 0)
 		return -1;
 	int rc = read_requests(a, q, out, f);

@@ -60,7 +60,8 @@ static void add_other_answers(const struct selection *a, const struct action_req
 			      struct fields *out)
 {
 	static const char *const names[] = { ANSWER_RESERVED_FOR, ANSWER_REPLACES, ANSWER_WARRANTY,
-					     ANSWER_SHELF,        ANSWER_DAY,      ANSWER_DUE };
+					     ANSWER_SHELF,        ANSWER_DAY,      ANSWER_DUE,
+					     ANSWER_EXTRAS };
 	const char *disks = fields_value(q->answers, ANSWER_DISK_COUNT);
 	bool has_computer = false;
 	char today[TIME_TEXT];
@@ -193,6 +194,8 @@ static bool write_other_answer(const struct action *k, const char *field, const 
 		write_format(out, *value ? _(" for %s") : "%s", value);
 	else if (!strcmp(field, ANSWER_REPLACES))
 		write_format(out, _(", as a replacement for device %s"), value);
+	else if (!strcmp(field, ANSWER_EXTRAS))
+		write_format(out, _(", with %s"), value);
 	else if (k->id == ACTION_READY && !strcmp(field, ANSWER_GRADE))
 		write_format(out, _(", grade %c"), toupper((unsigned char)*value));
 	else if (k->id == ACTION_READY && !strcmp(field, ANSWER_SYSTEM))

@@ -147,3 +147,8 @@ bool action_takes_away(const struct action *action)
 {
 	return state_has_left(state_step(action_kind(action))->next);
 }
+
+bool action_has_delivery_note(const struct action *action)
+{
+	return action->hands_over || action->id == ACTION_SENT;
+}

@@ -22,6 +22,10 @@
 #define ANSWER_SYSTEM_VERSION "version"
 #define ANSWER_LICENCE "licence"
 
+/* One private line for a receipt or a delivery note, about things without a serial number. */
+#define ANSWER_EXTRAS "extras"
+#define EXTRAS_MAX 200
+
 /* The placement of a device (store/private/placements.h). */
 #define ANSWER_SHELF "shelf"
 #define ANSWER_DUE "due"

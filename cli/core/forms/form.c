@@ -248,6 +248,16 @@ int form_refuse_empty(const struct form *form, const struct form_step *step, str
 	return fault_set(f, FAULT_INPUT, "an answer is needed here");
 }
 
+int form_check_extras(const char *text, struct fault *f)
+{
+	if (!text || (strlen(text) <= EXTRAS_MAX && text_is_clean(text, strlen(text))))
+		return 0;
+	return fault_set(
+		f, FAULT_INPUT,
+		"the things without a serial number must fit on one line of %d bytes. Shorten the text",
+		EXTRAS_MAX);
+}
+
 /* --- the complete event --- */
 
 int form_scope_tag(struct form *form, struct fault *f)

@@ -132,6 +132,9 @@ unsigned form_questions(const struct form *form, const struct fields *answers,
 int form_fill(struct form *form, const struct fields *answers, const struct form_now *now,
 	      struct fields *errors);
 
+/* Refuses a value of ANSWER_EXTRAS that is not one short line. `text` may be NULL. */
+int form_check_extras(const char *text, struct fault *f);
+
 /* --- one answer at a time --- */
 
 /* Begins form->event with its kind, its identifiers and the given fields. */

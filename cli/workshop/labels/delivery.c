@@ -34,6 +34,7 @@ struct delivery {
 	struct query query;
 	struct donation all;
 	const char *to;                    /* borrowed; "": left to be written */
+	char extras[EXTRAS_MAX + 1];       /* the things without a serial number */
 	uint64_t warranty;                 /* months, where nothing is recorded; 0: none */
 	unsigned unclean;                  /* devices on whose disks data may be left */
 	char (*price)[NUMBER_TEXT];        /* Each device has one text. */
@@ -195,6 +196,10 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 	}
 	pdf_table_end(pdf);
 	pdf_small(pdf, "%s", _("This note covers only the disks that it lists."));
+	if (*d->extras) {
+		pdf_size(pdf, TEXT_SIZE);
+		pdf_text(pdf, _("Also included, without a serial number: %s"), d->extras);
+	}
 	if (is_sale && !d->unpriced) {
 		pdf_size(pdf, TEXT_SIZE);
 		pdf_text(pdf, _("Total price: %s"), euros_text(d->price_cents, d->request->french, price));
@@ -319,6 +324,20 @@ static int find_recipient(struct delivery *d, struct fault *f)
 	return 0;
 }
 
+static int find_extras(struct delivery *d, struct fault *f)
+{
+	const char *extras = d->request->extras, *action = d->request->devices.act;
+	struct activity list = { .home = d->request->home };
+	int rc = form_check_extras(extras, f);
+	if (rc == 0 && !extras && action)
+		rc = activity_open(&list, action, f);
+	if (list.count)
+		extras = fields_value(&list.at->answers, ANSWER_EXTRAS);
+	snprintf(d->extras, sizeof d->extras, "%s", extras ? extras : "");
+	activity_clear(&list);
+	return rc < 0 ? -1 : 0;
+}
+
 static int delivery_find(struct delivery *d, struct fault *f)
 {
 	if (choice_ask(&d->choice, d->request->home, &d->query, f) < 0
@@ -374,6 +393,8 @@ int delivery_make(const struct delivery_request *r, struct delivery_note *out, s
 		rc = delivery_find(d, f);
 	if (rc == 0)
 		rc = find_recipient(d, f);
+	if (rc == 0)
+		rc = find_extras(d, f);
 	if (rc == 0)
 		rc = read_prices(d, f);
 	if (rc == 0)

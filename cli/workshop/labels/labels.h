@@ -83,6 +83,7 @@ struct delivery_request {
 	struct choice_request devices; /* without a donor or a year */
 	const char *to;       /* by default, the recipient of the action, or a line to fill in */
 	const char *warranty; /* in months, for devices that have none on record */
+	const char *extras;   /* things without a serial number; by default, those of the action */
 	const char *path;     /* of the PDF */
 	struct buffer *out;   /* If set, it receives the PDF instead. */
 	bool french;

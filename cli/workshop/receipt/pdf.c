@@ -178,6 +178,11 @@ static void put_devices(const struct sheet *s)
 			dngettext("trac", "announced without a serial number",
 				  "announced without a serial number", s->receipt->gift.shortfall),
 			_("Missing when the receipt was made"));
+	if (!*s->receipt->extras)
+		return;
+	skip(s, 4);
+	put(s, &plain, PDF_MARGIN, RIGHT_X, _("Also included, without a serial number: %s"),
+	    s->receipt->extras);
 }
 
 static void put_list(const struct sheet *s)

@@ -8,6 +8,7 @@
 #include "cli/core/activity/activity.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/core/parties/parties.h"
 #include "cli/core/recording/recording.h"
 #include "cli/workshop/receipt/internal.h"
@@ -19,6 +20,7 @@
 #include "proto/note/receipt.h"
 #include "proto/wire/unpack.h"
 #include "store/private/facts.h"
+#include "store/private/saved_answers.h"
 
 #define DAY_MS INT64_C(86400000)
 
@@ -92,9 +94,21 @@ static int load(struct receipt *r, const char *home, const char *reference, stru
 	return 0;
 }
 
+static int read_extras(struct receipt *r, const char *home, struct fault *f)
+{
+	struct buffer text = { .max = FORM_LINE_MAX };
+	char reference[REFERENCE_MAX];
+	const struct life_input *at = r->gift.receipt->input;
+	member_reference(at->author, at->epoch, at->index, reference);
+	const int rc = answer_recall(home, SAVED_RECEIPT_EXTRAS, reference, &text, f);
+	snprintf(r->extras, sizeof r->extras, "%s", text_end(&text));
+	buffer_clear(&text);
+	return rc;
+}
+
 int receipt_open(struct receipt *r, const char *home, const char *reference, struct fault *f)
 {
-	if (load(r, home, reference, f) < 0)
+	if (load(r, home, reference, f) < 0 || read_extras(r, home, f) < 0)
 		return -1;
 	const struct life_line *line = receipt_find_donor(&r->gift);
 	if (line && parties_find_donor(home, line, &r->donor, f) < 0)
@@ -416,9 +430,9 @@ int receipt_propose(const struct receipt_request *q, struct receipt_proposal *ou
 		.home = q->home, .covered = json_object(), .ticked = q->ticked, .out = out
 	};
 	char lot[TEXT_MAX + 1];
-	*out = (struct receipt_proposal){ .earlier = json_object() };
+	*out = (struct receipt_proposal){ .earlier = json_object(), .extras = q->extras };
 	home_member(q->home, s.member);
-	int rc = read_request(&s, q, f);
+	int rc = form_check_extras(q->extras, f) < 0 ? -1 : read_request(&s, q, f);
 	snprintf(out->donor, sizeof out->donor, "%s", donor_title(&s.donor));
 	if (rc == 0 && *out->donor)
 		rc = select_rows(&s, typed_lot(q->home, q->lot, lot), f);
@@ -473,17 +487,13 @@ static int send_event(const char *home, Trac__ReceiptIssued *body, char referenc
 	return has_failed ? -1 : 0;
 }
 
-int receipt_issue(const char *home, const struct receipt_proposal *p, char reference[REFERENCE_MAX],
-		  struct fault *f)
+static int record_lines(const char *home, const struct receipt_proposal *p,
+			char reference[REFERENCE_MAX], struct fault *f)
 {
 	Trac__ReceiptIssued body = TRAC__RECEIPT_ISSUED__INIT;
 	ProtobufCBinaryData line[EVENT_LIST_MAX];
 	uint8_t content[EVENT_LIST_MAX + 1][RECEIPT_LINE_SIZE] = { 0 };
 	struct hash nonce;
-	if (!p->count) {
-		snprintf(reference, REFERENCE_MAX, "%s", find_last_earlier(p));
-		return 0;
-	}
 	for (unsigned i = 0; i < p->count; i++) {
 		line[i] = (ProtobufCBinaryData){ RECEIPT_LINE_SIZE, p->item[i].line };
 		memcpy(content[i], line[i].data, line[i].len);
@@ -502,4 +512,14 @@ int receipt_issue(const char *home, const struct receipt_proposal *p, char refer
 		line[body.n_receipt_line++] = (ProtobufCBinaryData){ sizeof shortfall, shortfall };
 	body.receipt_line = line;
 	return send_event(home, &body, reference, f);
+}
+
+int receipt_issue(const char *home, const struct receipt_proposal *p, char reference[REFERENCE_MAX],
+		  struct fault *f)
+{
+	if (!p->count)
+		snprintf(reference, REFERENCE_MAX, "%s", find_last_earlier(p));
+	else if (record_lines(home, p, reference, f) < 0)
+		return -1;
+	return p->extras ? answer_save(home, SAVED_RECEIPT_EXTRAS, reference, p->extras, f) : 0;
 }

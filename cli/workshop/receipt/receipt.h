@@ -2,8 +2,9 @@
  * A receipt confirms to a donor which devices a workshop has received, and which are missing.
  *
  * It is one event that cites the arrivals, and a signed PDF. The PDF has a secret link to a hub's
- * page, on which the donor follows the devices. Nothing else is stored: the link and the PDF can
- * be made again from the log. Undoing the event closes the page.
+ * page, on which the donor follows the devices. The link and the PDF can be made again from the
+ * log. Undoing the event closes the page. Only the private database has the line about things
+ * without a serial number.
  *
  * receipt_propose() finds the devices, receipt_issue() records the event, receipt_open() reads a
  * receipt, and receipt_write_pdf() prints it. A device is on at most one receipt for each gift.
@@ -12,6 +13,7 @@
 #define TRAC_CLI_RECEIPT_H
 
 #include "cli/core/contacts/contacts.h"
+#include "cli/core/forms/forms.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/donation/donation.h"
 #include "proto/ident/code.h"
@@ -25,6 +27,7 @@ struct receipt_request {
 	const char *day; /* of the arrivals; by default, the last one */
 	const char *lot; /* selects the arrivals of this lot, by default on all days */
 	const struct fields *ticked; /* keeps only the arrivals that its fields RECEIPT_TICK name */
+	const char *extras;          /* things without a serial number */
 };
 #define RECEIPT_TICK "device"
 
@@ -46,6 +49,7 @@ struct receipt_proposal {
 	/* The receipts that cite these devices: true for the reference of each that has one of the
 	 * arrivals, and false for the others, such as cancelled ones. */
 	json_t *earlier;
+	const char *extras; /* borrowed from the request; may be NULL */
 };
 
 /* Fails with FAULT_ABSENT if no donated device has arrived. Clear the result in any case. */
@@ -59,6 +63,7 @@ int receipt_issue(const char *home, const struct receipt_proposal *p, char refer
 struct receipt {
 	char reference[REFERENCE_MAX];
 	struct donor donor;
+	char extras[EXTRAS_MAX + 1];              /* things without a serial number, or "" */
 	char hub[PUBLIC_URL_MAX + 1];             /* "" if no hub serves the page */
 	char link[PUBLIC_URL_MAX + 2 * TEXT_MAX]; /* likewise */
 	bool is_cancelled;                        /* The receipt then has no devices. */
