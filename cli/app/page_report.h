@@ -18,9 +18,11 @@ void agreements_offer(struct visit *v);
 const char *report_query(const struct report_scope *s);
 /* Draws the table of months. */
 void report_chart(struct visit *v, const struct report_table *months, unsigned first_month);
-/* /report/add: the gaps, and forms for costs, training and satisfaction. */
+/* /report/add: the gaps, and forms for costs, training, satisfaction and waste. */
 int report_show_add(struct visit *v, const struct report_scope *s, const struct buffer *gaps,
 		    struct fault *f);
+/* Writes the form for waste by weight, for an empty tray. */
+void report_write_waste_form(struct visit *v);
 /* /report/agreement: declares an agreement, or changes its budget. */
 int report_show_agreement(struct visit *v, const struct report_scope *s, struct fault *f);
 

@@ -5,6 +5,7 @@
 
 #include "cli/app/device_page.h"
 #include "cli/app/form_edit.h"
+#include "cli/app/page_report.h"
 #include "cli/app/tray_shelf.h"
 #include "cli/core/actions/actions.h"
 #include "cli/core/forms/forms.h"
@@ -616,6 +617,8 @@ static void write_load(struct visit *v, struct load *l)
 		   l->kind ? dngettext("trac", "%u is included", "%u are included", l->goes)
 			   : dngettext("trac", "%u on the tray", "%u on the tray", l->goes),
 		   _("Scan to add more"));
+	if (!count && l->kind && l->kind->id == ACTION_RECYCLED)
+		report_write_waste_form(v);
 	html(v, "</div>\n");
 	write_panel(v, l);
 	html(v, "</div>\n");

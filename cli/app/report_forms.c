@@ -14,32 +14,41 @@
 #include "cli/workshop/report/report.h"
 
 #define QUESTIONS_MAX 4
+#define WASTE_FORM "waste"
+/* form_read() accepts a weight without a unit if this many devices can have it. */
+#define WASTE_DEVICES 20
 
 static const struct entry_form {
 	const char *id, *kind, *title;
 	struct question {
-		const char *field, *label;
+		const char *field, *label, *proposed;
 	} question[QUESTIONS_MAX];
 } entry_form[] = {
 	{ "cost",
 	  "cost_recorded",
 	  N_("A cost or a subsidy"),
-	  { { "item", N_("Cost item") },
-	    { "amount_cents", N_("Amount in euros") },
-	    { "tax_included", N_("Tax basis") },
-	    { "minutes", N_("Time spent, in minutes") } } },
+	  { { "item", N_("Cost item"), "" },
+	    { "amount_cents", N_("Amount in euros"), "" },
+	    { "tax_included", N_("Tax basis"), "" },
+	    { "minutes", N_("Time spent, in minutes"), "" } } },
 	{ "training",
 	  "training_given",
 	  N_("A training session"),
-	  { { "type", N_("What kind of training?") },
-	    { "frame", N_("On which occasion?") },
-	    { "people", N_("How many people?") },
-	    { "minutes", N_("Time spent, in minutes") } } },
+	  { { "type", N_("What kind of training?"), "" },
+	    { "frame", N_("On which occasion?"), "" },
+	    { "people", N_("How many people?"), "" },
+	    { "minutes", N_("Time spent, in minutes"), "" } } },
 	{ "satisfaction",
 	  "satisfaction_recorded",
 	  N_("Answers about satisfaction"),
-	  { { "score", N_("Score, from 1 to 5") },
-	    { "answers", N_("Number of people who gave this score") } } },
+	  { { "score", N_("Score, from 1 to 5"), "" },
+	    { "answers", N_("Number of people who gave this score"), "" } } },
+	{ WASTE_FORM,
+	  "weee_handed_over",
+	  N_("Waste by weight, without devices"),
+	  { { "weight_grams", N_("Weight in kg"), "" },
+	    { "recipient", N_("Who took it away?"), "" },
+	    { "waste_code", N_("Waste code"), "16 02 14" } } },
 };
 #define FORMS_END (entry_form + sizeof entry_form / sizeof *entry_form)
 
@@ -95,24 +104,37 @@ static const char *answer_of(const struct visit *v, const struct entry_form *for
 static void write_question(struct visit *v, const struct entry_form *form, const struct question *q)
 {
 	const ProtobufCFieldDescriptor *d = form_field(kind_by_name(form->kind), q->field);
-	const char *name = ui_text(ANSWER "%s", q->field), *value = answer_of(v, form, name, "");
+	const char *name = ui_text(ANSWER "%s", q->field),
+		   *value = answer_of(v, form, name, q->proposed);
 	const bool is_optional = !strcmp(form->id, "cost") && !strcmp(q->field, "minutes");
 	if (d->type == PROTOBUF_C_TYPE_ENUM || d->type == PROTOBUF_C_TYPE_BOOL)
 		write_list(v, _(q->label), name, value, d->descriptor);
+	else if (d->type == PROTOBUF_C_TYPE_STRING)
+		write_input(v, _(q->label), name, value, "");
 	else
 		write_input(v, _(q->label), name, value,
 			    is_optional ? " inputmode=\"decimal\""
 					: " inputmode=\"decimal\" required");
 }
 
-static void write_entry_form(struct visit *v, const struct report_scope *s,
-			     const struct entry_form *form)
+static const struct entry_form *find_form(const char *id)
+{
+	for (const struct entry_form *form = entry_form; form < FORMS_END; form++) {
+		if (!strcmp(form->id, id))
+			return form;
+	}
+	return NULL;
+}
+
+/* `query` selects the page that follows, and `agreement` is the proposed one. */
+static void write_entry_form(struct visit *v, const struct entry_form *form, const char *query,
+			     const char *agreement)
 {
 	char id[2 * EVENT_ID_SIZE + 1], today[TIME_TEXT];
 	const struct form_now now = action_now();
 	hex_write(id, now.id, EVENT_ID_SIZE);
 	date_text(now.ms, now.zone_minutes, false, today);
-	form_about(v, ui_text("/report/add?%s", foreign(report_query(s))),
+	form_about(v, ui_text("/report/add?%s", foreign(query)),
 		   ui_text(" class=\"card\" id=\"%s\" aria-label=\"%s\"", form->id, _(form->title)),
 		   "entry", form->id);
 	form_hidden(v, "id", id);
@@ -122,7 +144,7 @@ static void write_entry_form(struct visit *v, const struct report_scope *s,
 	write_input(v, _("Date"), ANSWER "date", answer_of(v, form, ANSWER "date", today),
 		    ui_text(" type=\"date\" max=\"%s\" required", today));
 	write_input(v, _("Agreement"), ANSWER "agreement",
-		    answer_of(v, form, ANSWER "agreement", s->agreement),
+		    answer_of(v, form, ANSWER "agreement", agreement),
 		    " list=\"" AGREEMENTS_LIST "\"");
 	html(v, "</div>\n");
 	ui_record_begin(v, ui_text("<strong>%s</strong>", _(form->title)));
@@ -131,11 +153,19 @@ static void write_entry_form(struct visit *v, const struct report_scope *s,
 	html(v, "</form>\n");
 }
 
+void report_write_waste_form(struct visit *v)
+{
+	write_entry_form(v, find_form(WASTE_FORM), "tray=1", "");
+	agreements_offer(v);
+}
+
 /* Reads the answers into the event, and describes them for the history. */
 static int read_entry(const struct visit *v, const struct entry_form *form, struct fields *event,
 		      struct buffer *summary, struct fault *f)
 {
-	const struct form known = { .french = v->page.french, .kind = kind_by_name(form->kind) };
+	const struct form known = { .french = v->page.french,
+				    .kind = kind_by_name(form->kind),
+				    .device_count = WASTE_DEVICES };
 	char value[FORM_LINE_MAX + 1], agreement[VALUE_TEXT_SIZE];
 	write_format(summary, "%s", _(form->title));
 	if (fields_add(event, "kind", form->kind, f) < 0)
@@ -154,6 +184,10 @@ static int read_entry(const struct visit *v, const struct entry_form *form, stru
 	/* The event requires the name of a questionnaire. */
 	if (form_field(known.kind, "grid") && fields_add(event, "grid", "standard", f) < 0)
 		return -1;
+	/* Waste without a device needs a lot. */
+	if (!strcmp(form->id, WASTE_FORM)
+	    && fields_add(event, "lot", ui_text("DEEE-%.10s", visit_arg(v, ANSWER "date")), f) < 0)
+		return -1;
 	if (asked_agreement(visit_arg(v, ANSWER "agreement"), agreement, f) < 0
 	    || (*agreement && fields_add(event, "agreement", agreement, f) < 0))
 		return -1;
@@ -163,13 +197,11 @@ static int read_entry(const struct visit *v, const struct entry_form *form, stru
 /* The form has the event's id, so sending it twice records it once. */
 static int record_entry(const struct visit *v, struct fault *f)
 {
-	const struct entry_form *form = entry_form;
+	const struct entry_form *form = find_form(visit_arg(v, "entry"));
 	struct buffer summary = { .max = FORM_LINE_MAX };
 	struct fields event = { 0 };
 	uint8_t id[EVENT_ID_SIZE];
-	while (form < FORMS_END && strcmp(form->id, visit_arg(v, "entry")) != 0)
-		form++;
-	if (form == FORMS_END || hex_read(id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0)
+	if (!form || hex_read(id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
 	struct recording *r = calloc(1, sizeof *r);
 	if (!r)
@@ -205,7 +237,9 @@ int report_show_add(struct visit *v, const struct report_scope *s, const struct 
 		    struct fault *f)
 {
 	if (v->is_post && record_entry(v, f) == 0)
-		return visit_go(v, "/report/add?%s", report_query(s));
+		return visit_go(v, "%s",
+				*visit_arg(v, "tray") ? "/tray"
+						      : ui_text("/report/add?%s", report_query(s)));
 	if (v->is_post && !is_refusal(f))
 		return -1;
 	begin_page(v, s, _("Complete the report"));
@@ -217,7 +251,7 @@ int report_show_add(struct visit *v, const struct report_scope *s, const struct 
 		     _("To correct an entry, undo it in the history and record it again."),
 		     ui_link("quiet", "", "/acts", _("History")));
 	for (const struct entry_form *form = entry_form; form < FORMS_END; form++)
-		write_entry_form(v, s, form);
+		write_entry_form(v, form, report_query(s), s->agreement);
 	agreements_offer(v);
 	frame_end(v);
 	return 0;
