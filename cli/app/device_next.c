@@ -255,6 +255,9 @@ void device_write_next(struct visit *v, const struct device_page *p)
 	}
 	if (p->form->known.status.in_repair)
 		html(v, "<a class=\"button\" href=\"?act=replaced\">%s…</a>\n", _("Replace"));
+	const struct life_input *loan = edit_loan(p->form);
+	if (loan && !strcmp(loan->author, p->form->member))
+		html(v, "%s\n", device_extension_link(p->form, loan));
 	write_gather(v);
 	html(v, "<details><summary>%s</summary>\n", _("Other actions"));
 	device_write_actions(v, p->act, path);

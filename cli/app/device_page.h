@@ -66,6 +66,11 @@ const char *device_action_tabs(const struct visit *v, const struct device_page *
  * up to the action's name. */
 void device_write_actions(struct visit *v, const struct selection *a, const char *path);
 
+/* --- page_event.c --- */
+
+/* Returns a button that opens the form for the due date of the device's current loan. */
+const char *device_extension_link(const struct form *s, const struct life_input *loan);
+
 /* --- device_replace.c --- */
 
 /* Asks which device replaces this one. */

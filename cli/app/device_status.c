@@ -106,6 +106,10 @@ static const char *stage_badge(const struct form *s)
 	const struct form_known *k = &s->known;
 	if (k->is_new)
 		return ui_badge(UI_PLAIN, "", _("Never seen here"));
+	const struct life_input *loan = form_life(s) ? life_loan(form_life(s)) : NULL;
+	if (loan)
+		return ui_badge(UI_PLAIN, ICON("box-arrow-right"),
+				device_hand_over_name(loan->event->made_available));
 	if (device_has_left(s))
 		return ui_badge(UI_PLAIN, ICON("box-arrow-right"), departure_name(k->status.state));
 	if (k->is_loose)

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cli/app/device_page.h"
 #include "cli/app/form.h"
 #include "cli/app/form_edit.h"
 #include "cli/core/corrections/corrections.h"
@@ -16,6 +17,8 @@
 #define SHOWN "shown"
 /* The change that moves the event to another device. */
 #define OTHER_DEVICE "serial"
+/* With this parameter, the form has only the due date of a loan. */
+#define EXTENDS "extend"
 
 struct event_form {
 	struct fields present, changes;
@@ -34,6 +37,14 @@ const char *event_edit_link(const struct form *s, const struct life_line *line, 
 	char entry[REFERENCE_MAX];
 	member_reference(line->input->author, line->input->epoch, line->input->index, entry);
 	return ui_link("quiet", "", address(entry, s->typed), label);
+}
+
+const char *device_extension_link(const struct form *s, const struct life_input *loan)
+{
+	char entry[REFERENCE_MAX];
+	member_reference(loan->author, loan->epoch, loan->index, entry);
+	return ui_link("", "", ui_text("%s&amp;" EXTENDS "=1", address(entry, s->typed)),
+		       ui_text("%s…", _("Extend the loan")));
 }
 
 void event_ask_disk(struct visit *v, const char *reference, const char *device, const char *event)
@@ -84,7 +95,7 @@ static void write_field(struct visit *v, struct event_form *e, const char *name,
 			const ProtobufCFieldDescriptor *field)
 {
 	const char *present = fields_value(&e->present, name), *accepted;
-	const bool is_date = !strcmp(name, "date");
+	const bool is_date = !strcmp(name, "date") || !strcmp(name, ANSWER_DUE);
 	present = ui_text(is_date ? "%.10s" : "%s", present ? present : "");
 	if (strstr(name, "_cents") && value_own_name(name, false, &accepted)) {
 		const unsigned long cents = strtoul(present, NULL, 10);
@@ -186,29 +197,37 @@ static const char *explain(const struct visit *v, const struct fault *refusal)
 static void write_page(struct visit *v, struct event_form *e, const char *back,
 		       const struct fault *refusal)
 {
-	frame_begin(v, _("Correct an event"));
-	ui_head(v, _("Correct an event"), foreign(e->event.subject), "");
+	const bool is_loan = fields_value(&e->present, ANSWER_DUE);
+	const bool extends = is_loan && *visit_arg(v, EXTENDS);
+	const char *title = extends ? _("Extend the loan") : _("Correct an event");
+	frame_begin(v, title);
+	ui_head(v, title, foreign(e->event.subject), "");
 	edit_write_effects(v, e->effects);
 	if (refusal)
 		ui_note(v, UI_WARN, "", explain(v, refusal));
 	form_about(v, "/event", " class=\"card\"", "entry", e->event.current);
 	form_hidden(v, "device", visit_arg(v, "device"));
+	if (extends)
+		form_hidden(v, EXTENDS, "1");
 	if (e->effects)
 		form_hidden(v, SHOWN, digest(&e->changes));
 	html(v, "<div class=\"stack\">\n");
 	write_disks(v, e);
-	if (!e->event.is_fixed) {
+	if (is_loan)
+		write_field(v, e, ANSWER_DUE, _("Due back"), NULL);
+	if (!e->event.is_fixed && !extends) {
 		const struct kind *k = kind_by_name(fields_value(&e->present, "kind"));
 		write_field(v, e, "date", field_label("date", v->page.french), NULL);
 		write_message(v, e, kind_body_type(k), NULL);
 	}
 	html(v, "%s", e->written % 2 ? "<div></div></div>" : "");
-	if (e->event.can_move)
+	if (e->event.can_move && !extends)
 		write_move(v, e);
 	html(v, "</div>\n");
 	ui_record_begin(v, _("The old values stay in the history."));
 	html(v, "<button class=\"primary\"" ICON("check-lg") ">%s</button>%s",
-	     _("Record the correction"), ui_link("quiet", "", back, _("Go back")));
+	     extends ? _("Record") : _("Record the correction"),
+	     ui_link("quiet", "", back, _("Go back")));
 	ui_record_end(v);
 	html(v, "</form>\n");
 	frame_end(v);
@@ -233,6 +252,59 @@ static int submit(const struct visit *v, struct event_form *e, struct correction
 	return rc;
 }
 
+/* The due date belongs to the device, and not to the event. It is checked before the event is
+ * corrected, and recorded afterwards. */
+static int submit_with_due(const struct visit *v, struct event_form *e,
+			   const struct correction_request *q, struct fault *f)
+{
+	const char *typed = fields_value(&e->changes, ANSWER_DUE);
+	if (!typed)
+		return submit(v, e, *q, f);
+	const char *other = fields_value(&e->changes, OTHER_DEVICE);
+	struct field due = { ANSWER_DUE, (char *)typed };
+	struct fields rest = { 0 };
+	struct correction_request of_event = *q;
+	struct correction_request of_device = { q->by, q->worker, visit_arg(v, "device"),
+						&(struct fields){ .count = 1, .at = &due },
+						.is_dry_run = true };
+	int rc = correction_edit(&of_device, &e->event, f);
+	correction_clear(&e->event);
+	if (rc == 0)
+		rc = fields_copy(&rest, &e->changes, f);
+	fields_drop(&rest, ANSWER_DUE);
+	of_event.changes = &rest;
+	if (rc == 0 && rest.count)
+		rc = submit(v, e, of_event, f);
+	fields_clear(&rest);
+	if (rc != 0)
+		return rc;
+	of_device.is_dry_run = false;
+	of_device.target = other ? other : of_device.target;
+	rc = correction_edit(&of_device, &e->event, f);
+	correction_clear(&e->event);
+	return rc;
+}
+
+/* Adds the due date to the present values if the event is the current loan of the device. */
+static int read_due(const struct visit *v, struct event_form *e, const struct action_context *by,
+		    struct fault *f)
+{
+	char *device = (char *)visit_arg(v, "device"), entry[REFERENCE_MAX];
+	struct placement placed;
+	struct selection a;
+	int rc = action_select(&a, by, &device, 1, f);
+	const struct life_input *loan = rc == 0 ? edit_loan(a.device) : NULL;
+	if (loan
+	    && !strcmp(member_reference(loan->author, loan->epoch, loan->index, entry),
+		       e->event.current)) {
+		rc = action_read_placement(by->home, a.device, &placed, f);
+		if (rc == 0)
+			rc = fields_add(&e->present, ANSWER_DUE, placed.due, f);
+	}
+	action_clear(&a);
+	return rc;
+}
+
 static int show(struct visit *v, struct event_form *e, struct fault *f)
 {
 	const char *back = ui_text("/device/%s", coded(visit_arg(v, "device")));
@@ -249,12 +321,13 @@ static int show(struct visit *v, struct event_form *e, struct fault *f)
 		if (read_changes(v, &e->changes, f) < 0)
 			return -1;
 		const char *other = fields_value(&e->changes, OTHER_DEVICE);
-		if (submit(v, e, q, &refusal) == 0)
+		if (submit_with_due(v, e, &q, &refusal) == 0)
 			return visit_go(v, "%s",
 					other ? ui_text("/device/%s", coded(other)) : back);
 	}
 	q.changes = NULL;
-	if (correction_read_event(&q, &e->event, &e->present, f) < 0)
+	if (correction_read_event(&q, &e->event, &e->present, f) < 0
+	    || read_due(v, e, &q.by, f) < 0)
 		return -1;
 	write_page(v, e, back, v->is_post && !e->effects ? &refusal : NULL);
 	return 0;

@@ -234,6 +234,8 @@ void action_describe_answer(const struct action *k, const char *field, const cha
 					     == TRAC__TRANSFER_NATURE__OWNERSHIP
 				     ? _(", as its property")
 				     : _(", in its custody"));
+	} else if (!strcmp(field, "recipient_type") && !strcmp(value, "intermediary")) {
+		write_format(out, "%s", _(", as an intermediary"));
 	} else if (!strcmp(field, FIELD_ENCRYPTED)) {
 		write_format(out, "%s",
 			     strcmp(value, "yes") != 0 ? _(", storage not encrypted")
