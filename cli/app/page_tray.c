@@ -222,7 +222,8 @@ static int choose(struct visit *v, const char *act, struct fault *f)
 	if (mine && strcmp(mine->act, act) != 0) {
 		/* The count of a shelf continues. Otherwise, "success" of a repair is not that of a
 		 * wipe. */
-		if (!*mine->act && activity_parse_name(act) == ACTION_STORED)
+		if (!*mine->act && fields_value(&mine->answers, ANSWER_SHELF)
+		    && activity_parse_name(act) == ACTION_STORED)
 			fields_drop(&mine->answers, TRAY_FINISHED);
 		else
 			tray_forget_answers(mine);
@@ -369,6 +370,8 @@ static void write_choice(struct visit *v, const struct load *l)
 	for (unsigned i = 0; i < count; i++)
 		html(v, "<a class=\"button%s\" href=\"/tray?act=%s\">%s…</a>\n", i ? "" : " primary",
 			activity_name(likely[i]->id), _(likely[i]->verb));
+	if (fields_value(&l->mine->answers, TRAY_RECEIVED))
+		tray_button(v, "receive_more", "", _("Receive more from this donor…"));
 	html(v, "<details%s><summary>%s</summary>\n", *visit_arg(v, "all") ? " open" : "",
 		_("Other actions"));
 	device_write_actions(v, &l->a, "/tray?act=");

@@ -10,6 +10,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/render/lot_text.h"
 #include "cli/render/stock_rows.h"
+#include "cli/web/ui.h"
 
 /* The tray that keeps an action that was pressed while tracd was away; NULL: there is none. */
 static struct tray *find_pressed(const struct trays *t, const char *act)
@@ -55,6 +56,34 @@ int tray_sending(struct visit *v, struct fault *f)
 	return rc;
 }
 
+/* Keeps the answers that the next devices of the same pallet share. */
+static void keep_reception(const struct visit *v, struct tray *mine)
+{
+	static const char *const own[] = { "model", "asset_tag", ANSWER_CONFIRMED, ANSWER_SURE };
+	struct fault ignored; /* The donor is then asked for again. */
+	if (form_answers(v, &mine->answers, &ignored) < 0)
+		return;
+	for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+		fields_drop(&mine->answers, own[i]);
+	fields_set(&mine->answers, TRAY_RECEIVED, ui_text("%lld", (long long)clock_now_ms()),
+		   &ignored);
+}
+
+/* Opens the form of reception again, for the devices that were scanned since. */
+static void continue_reception(struct tray *mine)
+{
+	const char *received = fields_value(&mine->answers, TRAY_RECEIVED);
+	if (!received)
+		return;
+	for (unsigned i = mine->count; i-- > 0;) {
+		if (mine->item[i].place <= TRAY_SURE
+		    && mine->item[i].ms <= strtoll(received, NULL, 10))
+			tray_drop(mine, mine->item[i].code);
+	}
+	fields_drop(&mine->answers, TRAY_RECEIVED);
+	snprintf(mine->act, sizeof mine->act, "%s", activity_name(ACTION_RECEIVED));
+}
+
 int tray_recorded(struct visit *v, const struct selection *a, bool was_tray)
 {
 	struct trays t;
@@ -80,6 +109,8 @@ int tray_recorded(struct visit *v, const struct selection *a, bool was_tray)
 	if (mine && was_tray && k->id == ACTION_STORED)
 		fields_set(&mine->answers, ANSWER_SHELF, visit_arg(v, ANSWER ANSWER_SHELF),
 			   &ignored);
+	if (mine && is_finished && k->id == ACTION_RECEIVED)
+		keep_reception(v, mine);
 	if (mine && is_finished)
 		fields_set(&mine->answers, TRAY_FINISHED, "1", &ignored);
 	const unsigned load = was_tray ? tray_load(mine) : 0;
@@ -218,6 +249,8 @@ static int change(struct visit *v, struct trays *t, const char *what, struct tra
 	if (!strcmp(what, "put"))
 		return tray_put(mine, code, tray_sleeps(mine, now_ms) ? TRAY_LATE : TRAY_ON, now_ms,
 				f);
+	if (!strcmp(what, "receive_more"))
+		continue_reception(mine);
 	if (!strcmp(what, "again"))
 		fields_drop(&mine->answers, TRAY_SENT);
 	if (!strcmp(what, "sure"))

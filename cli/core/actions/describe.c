@@ -332,6 +332,10 @@ void describe_request(const struct selection *a, const struct action_request *q,
 	if (person && (!*person || (k->hands_over && !is_same_of_all(a, ANSWER_PERSON, person))))
 		person = NULL;
 	add_common_answers(a, k, &answers);
+	/* The entry omits the model, because the next device that repeats it may have another. */
+	const char *model = fields_value(&a->device->event, "model");
+	if (k->id == ACTION_RECEIVED && model)
+		fields_add(&answers, "model", model, &(struct fault){ 0 });
 	add_other_answers(a, q, &answers);
 	action_describe_subject(a, k, out);
 	write_u8(out, '\t');

@@ -20,6 +20,8 @@
 #define TRAY_SENT "sent"
 /* Among the answers, until they change: the last action included every device. */
 #define TRAY_FINISHED "finished"
+/* The time at which all its devices were received. The other answers are those of that form. */
+#define TRAY_RECEIVED "received_ms"
 /* Among the answers: the id of an action that was pressed while tracd was away. */
 #define TRAY_PRESSED "pressed"
 
