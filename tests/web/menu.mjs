@@ -113,6 +113,8 @@ await save()
 await page.waitForURL(`**/device/${LENT}`)
 await p.sees("Awa Sylla")
 check(due() === day(50), `after the correction, it is due on ${due()}`)
+trac("edit", life(LENT).events.find(e => e.kind === "made_available" && !e.notes.includes("corrected")).reference, "public=everyone")
+check(due() === day(50), `another correction of the loan has set its due date back to ${due()}`)
 
 // --- waste by weight ---
 

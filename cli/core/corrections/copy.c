@@ -204,6 +204,19 @@ int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out,
 				 "record the hand-over again");
 }
 
+/* The placement of a copy becomes the newest, so it must not bring back a former shelf or due date.
+ * Without one, the placement of the original keeps its rank. */
+static int drop_superseded(struct private_db *db, struct placement *p, struct fault *f)
+{
+	struct placement now;
+	if (placements_get(db, p->device, &now, f) < 0)
+		return -1;
+	if (strcmp(now.shelf, p->shelf) != 0 || strcmp(now.due, p->due) != 0
+	    || strcmp(now.reserved_for, p->reserved_for) != 0)
+		p->device[0] = '\0';
+	return 0;
+}
+
 /* Reads the placement and the household's commune, which the copy gets too. */
 static int read_private_data(const char *home, const uint8_t original[EVENT_ID_SIZE],
 			     const struct amendment *a, struct private_data *out, struct fault *f)
@@ -212,6 +225,10 @@ static int read_private_data(const char *home, const uint8_t original[EVENT_ID_S
 	int rc = db ? placements_of_event(db, original, &out->placement, f) : -1;
 	if (rc > 0 && a->move)
 		snprintf(out->placement.device, sizeof out->placement.device, "%s", a->typed);
+	else if (rc > 0)
+		rc = drop_superseded(db, &out->placement, f);
+	if (a->due)
+		snprintf(out->placement.due, sizeof out->placement.due, "%s", a->due);
 	if (rc >= 0)
 		rc = requests_get_commune(db, original, out->household_commune, f);
 	private_close(db);

@@ -20,6 +20,7 @@ struct amendment {
 	const char *need; /* This is the request that a hand-over has met. */
 	/* An arrival was filled in from the first announcement, and belongs to the second. */
 	const Trac__Event *wrong_announcement, *right_announcement;
+	const char *due; /* the due date that the same edit gives to the device, or NULL */
 };
 
 struct copies {

@@ -238,6 +238,7 @@ static int send_copies(const struct edit *e, const struct form *s,
 		.number = &number,
 		.typed = typed_number(e, &number),
 		.old_imei = e->changed[EDIT_IMEI] ? present->of[EDIT_IMEI] : NULL,
+		.due = edit_is_changed(e, s, present, EDIT_DUE) ? e->wanted.of[EDIT_DUE] : NULL,
 		.wrong_announcement = find_announcement(l),
 		.right_announcement = e->changed[e->number]
 					      ? find_announcement(form_life(e->other.device))
