@@ -144,7 +144,7 @@ struct device_parameters {
 static const char *parameter_value(const void *parameters, const struct stock_filter *filter)
 {
 	const struct device_parameters *p = parameters;
-	if (filter->is_day)
+	if (filter->is_day && !filter->fact)
 		return strcmp(filter->name, "to") == 0 ? p->period.to : p->period.from;
 	const bool is_off = filter->kind == FILTER_BOOLEAN && !api_boolean(p->call, filter->name);
 	return is_off ? NULL : api_text(p->call, filter->name);

@@ -159,10 +159,10 @@ static const char *option_value(const void *arguments, const struct stock_filter
 	return given(arguments, filter->option);
 }
 
-/* Loose disks have no stage and no main disk, and only wait for a wipe. */
+/* Loose disks have no stage, main disk or other facts, and only wait for a wipe. */
 static bool includes_disks(const Trac__StockRequest *q)
 {
-	return !q->has_state && q->view <= TRAC__DEVICE_VIEW__VIEW_WIPE && !q->disk;
+	return !q->has_state && q->view <= TRAC__DEVICE_VIEW__VIEW_WIPE && !q->disk && !q->n_fact;
 }
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
@@ -223,6 +223,8 @@ static const char *find_option(const char *word, const char **value)
 	snprintf(singular, sizeof singular, "%.*s", (int)size - (size && word[size - 1] == 's'),
 		 word);
 	for (const struct stock_filter *filter = stock_filter_table; filter->name; filter++) {
+		if (filter->fact)
+			continue;
 		*value = filter->choice == stock_orders ? NULL : find_listed(filter, word);
 		if (!*value && filter->words)
 			*value = find_listed(filter, singular);
@@ -266,8 +268,10 @@ const struct verb verb_stock = {
 		"   \"reported\": N, \"reported_cents\": N, \"not_counted\": N},\n"
 		" \"devices\": [{\"device\", \"type\", \"brand\", \"model\", \"stage\", \"data\",\n"
 		"   \"since\": time, \"days\": N, \"lot\", \"reference\", \"in_repair\": bool,\n"
-		"   \"locked\": bool, \"below_level\": bool;\n"
-		"   for departures also \"way\", \"price_cents\": N, \"donor\", \"came_back\": time,\n"
+		"   \"locked\": bool, \"below_level\": bool, \"donor\", \"donor_type\", \"grade\",\n"
+		"   \"system\", \"cpu\", \"memory_bytes\": N, \"disk_bytes\": N, \"battery_percent\": N,\n"
+		"   \"arrived\", \"seen\";\n"
+		"   for departures also \"way\", \"price_cents\": N, \"came_back\": time,\n"
 		"   \"sale\", \"replacement\": bool; for loans also \"due\";\n"
 		"   with --step incomplete also \"not_stated\", \"declared\": bool}],\n"
 		" \"disks\": [{\"disk\", \"data\", \"since\": time, \"reference\"}]}",

@@ -1,6 +1,7 @@
 /* The stock and the departures, as sentences, rows and JSON. */
 #include "cli/render/stock_rows.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/core/output/day.h"
@@ -131,6 +132,24 @@ static void add_fne_gaps(struct rows *r, const struct stock_row *d)
 	buffer_clear(&fields);
 }
 
+/* CSV has these columns last, because released versions lack them. */
+static void add_facts(struct rows *r, const struct stock_row *d)
+{
+	if (!r->list)
+		return;
+	const json_t *row = json_array_get(r->list, r->count - 1);
+	row_name(r, "donor", NULL, d->donor);
+	for (const struct device_fact *fact = device_facts; fact->name; fact++) {
+		const char *value = d->fact[fact - device_facts];
+		if (json_object_get(row, fact->name))
+			continue;
+		if (value && (fact->kind == FACT_IS_NUMBER || fact->kind == FACT_IS_SIZE))
+			row_json(r, fact->name, json_integer(strtoll(value, NULL, 10)));
+		else
+			row_name(r, fact->name, NULL, value);
+	}
+}
+
 void stock_write_incomplete(struct incomplete_count n, bool french, struct buffer *out)
 {
 	char number[NUMBER_TEXT];
@@ -190,6 +209,7 @@ void stock_say(struct rows *r, const struct stock *s)
 			add_fne_gaps(r, d);
 		if (s->is_away)
 			add_outcome(r, d, has_returns);
+		add_facts(r, d);
 		if (d->is_estimated && r->as == ROWS_JSON)
 			row_json(r, "estimated", json_true());
 	}

@@ -34,6 +34,8 @@
 /* Encrypted hand-overs that one request may read. Nothing is recorded in the meantime. */
 #define DECRYPTED_MAX 20000
 #define DONOR_NAMES_MAX 64
+/* Events that the filters of one request may read, which takes about a second. */
+#define FILTERED_EVENTS_MAX 200000
 
 struct candidate {
 	struct held_key key;
@@ -60,6 +62,7 @@ struct list {
 	struct private_db *db;
 	char shelf[NAME_FOLDED_SIZE];
 	struct names lots, donors;
+	const char *wanted_fact[DEVICE_FACTS_MAX]; /* for each of device_facts; NULL: any value */
 	struct held_key after;
 	unsigned listed;     /* by earlier parts, of which the first has the totals */
 	unsigned skip, most; /* of this part */
@@ -69,7 +72,7 @@ struct list {
 	Trac__Stage stage[STAGES];
 	uint64_t in_view[VIEWS], at_step[STEPS];
 	uint64_t total, wanted; /* all devices, and those whose class passes the filters */
-	unsigned decrypted, examined;
+	unsigned decrypted, examined, filtered_events;
 	held_visit *visit_placed;
 	const char *shelf_read; /* the shelf whose devices are being read */
 	struct fault fault;
@@ -280,10 +283,39 @@ static bool is_asked_shelf(const struct list *w, const char *shelf)
 	return *shelf && strcmp(folded, w->shelf) == 0;
 }
 
+static bool fact_matches(struct list *w, const struct held *h, unsigned index)
+{
+	const struct device_fact *fact = &device_facts[index];
+	char value[TEXT_MAX + 1] = "";
+	if (fact->number) {
+		device_fact_format(fact, h->fact[index], value);
+	} else if (h->fact[index]) {
+		if (++w->filtered_events > FILTERED_EVENTS_MAX)
+			fault_set(
+				&w->fault, FAULT_LIMIT,
+				"this filter would have to read too many devices. Add another filter");
+		Trac__Event *e = read_event(w, held_fact_event(h, fact));
+		if (e)
+			fact->text(e, value);
+		unpack_free(e);
+	}
+	return device_fact_matches(fact, value, w->wanted_fact[index]);
+}
+
+static bool facts_match(struct list *w, const struct held *h)
+{
+	for (unsigned i = 0; w->asked->n_fact && device_facts[i].name; i++) {
+		if (w->wanted_fact[i] && !fact_matches(w, h, i))
+			return false;
+	}
+	return true;
+}
+
 static bool device_matches(struct list *w, const struct held *h)
 {
 	if (!class_matches(w, h) || !is_in_period(w->asked, h) || !has_name(&w->lots, h->lot_hash)
-	    || !(has_name(&w->donors, h->donor_hash) || has_name(&w->donors, h->company_hash)))
+	    || !(has_name(&w->donors, h->donor_hash) || has_name(&w->donors, h->company_hash))
+	    || !facts_match(w, h))
 		return false;
 	if (w->asked->view == VIEW(INCOMPLETE))
 		return read_fne_gaps(w, h) != 0;
@@ -526,7 +558,8 @@ static bool needs_identifier(const Trac__StockRequest *q)
 static bool needs_scan(const struct list *w, const struct held *class)
 {
 	const Trac__StockRequest *q = w->asked;
-	if (q->view == VIEW(INCOMPLETE) || (class->class.way == WAY(UNKNOWN) && !q->codes))
+	if (q->n_fact || q->view == VIEW(INCOMPLETE)
+	    || (class->class.way == WAY(UNKNOWN) && !q->codes))
 		return true;
 	if (has_period(q))
 		return q->order != ORDER(SINCE) || q->descending || q->has_from_ms
@@ -647,7 +680,7 @@ static void choose_devices(struct list *w)
 		scan_names(w, HELD_BY_DONOR, w->donors.company, w->donors.count);
 	else
 		held_each_class(w->txn, take_class, w);
-	if (q->lot || q->n_donor || !needs_identifier(q) || has_period(q)
+	if (q->lot || q->n_donor || q->n_fact || !needs_identifier(q) || has_period(q)
 	    || w->wanted * w->wanted <= w->keep * w->total)
 		return;
 	if (!q->shelf && q->order == ORDER(SERIAL)) {
@@ -671,7 +704,45 @@ struct reply_row {
 	Trac__Event *since, *named, *lot, *donor;
 	char reference[REFERENCE_MAX], disk[TEXT_MAX + 1];
 	struct placement placement;
+	Trac__DeviceFact fact[DEVICE_FACTS_MAX], *facts[DEVICE_FACTS_MAX];
+	char value[DEVICE_FACTS_MAX][TEXT_MAX + 1];
 };
+
+static bool is_same_position(struct position a, struct position b)
+{
+	return a.log == b.log && a.index == b.index;
+}
+
+/* Most texts are in an event that the row has already read. */
+static void read_fact_text(const struct list *w, const struct held *h, const struct reply_row *o,
+			   const struct device_fact *fact, char out[TEXT_MAX + 1])
+{
+	const struct position at = held_fact_event(h, fact);
+	const Trac__Event *e = is_same_position(at, h->named) ? o->named : NULL;
+	if (is_same_position(at, h->lot))
+		e = o->lot;
+	Trac__Event *other = e ? NULL : read_event(w, at);
+	if (e || other)
+		fact->text(e ? e : other, out);
+	unpack_free(other);
+}
+
+static void fill_facts(const struct list *w, const struct held *h, struct reply_row *o)
+{
+	Trac__Held *r = &o->row;
+	r->fact = o->facts;
+	for (unsigned i = 0; device_facts[i].name; i++) {
+		if (device_facts[i].number)
+			device_fact_format(&device_facts[i], h->fact[i], o->value[i]);
+		else
+			read_fact_text(w, h, o, &device_facts[i], o->value[i]);
+		trac__device_fact__init(&o->fact[i]);
+		o->fact[i].name = (char *)device_facts[i].name;
+		o->fact[i].value = o->value[i];
+		if (*o->value[i])
+			r->fact[r->n_fact++] = &o->fact[i];
+	}
+}
 
 static void fill_departure(struct list *w, const struct held *h, struct reply_row *o)
 {
@@ -704,7 +775,8 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 	o->since = read_event(w, h->since);
 	o->named = read_event(w, h->named);
 	o->lot = read_event(w, h->lot);
-	o->donor = h->class.way ? read_event(w, h->donor) : NULL;
+	o->donor = read_event(w, h->donor);
+	fill_facts(w, h, o);
 	reference_write(w->txn, h->since, o->reference);
 	r->reference = o->reference;
 	SET(r, state, h->class.state);
@@ -856,6 +928,16 @@ static int read_request(struct list *w)
 		add_name(w, &w->lots, q->lot);
 	for (size_t i = 0; i < q->n_donor; i++)
 		add_name(w, &w->donors, q->donor[i]);
+	for (size_t i = 0; i < q->n_fact; i++) {
+		const Trac__DeviceFact *filter = q->fact[i];
+		const struct device_fact *fact = device_fact_named(filter->name ? filter->name
+										: "");
+		if (!fact || !filter->value)
+			return fault_set(
+				&w->fault, FAULT_INPUT,
+				"tracd does not know this filter. Use the same version of trac and tracd");
+		w->wanted_fact[fact - device_facts] = filter->value;
+	}
 	return 0;
 }
 

@@ -21,6 +21,7 @@
 #include "proto/base/limits.h"
 #include "proto/device/device.h"
 #include "proto/donation/donation.h"
+#include "proto/facts/facts.h"
 #include "proto/history/history.h"
 #include "proto/wire/control.pb-c.h"
 #include "store/private/notes.h"
@@ -68,6 +69,7 @@ struct stock_row {
 	char due[sizeof "2027-01-15"]; /* only in a list of loans; "": not stated */
 	int64_t price_cents;           /* of a sale; -1: not known */
 	char *reference, *device, *brand, *model, *lot, *donor; /* owned; "": not known */
+	char *fact[DEVICE_FACTS_MAX]; /* for each of device_facts; owned; NULL: not known */
 };
 
 struct stock {
@@ -118,11 +120,9 @@ int stock_stage(const char *typed, struct fault *f);
  * The filters and orders of the device list, for trac stock, GET /devices and the web app.
  *
  * To add a filter:
- * 1. Add a field to StockRequest in proto/wire/control.proto, and a row to STOCK_FILTERS. The row
- *    generates the option, the API parameter and the app's button.
- * 2. Compare the value in daemon/query/device_list.c. If the index lacks it, add it to struct held
- *    (store/stock/stock.h) and increment FOLD_ROWS.
- * 3. Add a query to tests/net/web/one_list.py, and run make french man.
+ * 1. Add a row to STOCK_FILTERS that names a fact of proto/facts/facts.c. The row generates the
+ *    option, the API parameter and the app's button.
+ * 2. Add a query to tests/net/web/one_list.py, and run make french man.
  */
 /*
  * X(parameter, option, letter, placeholder, kind, maximum, help, members of struct stock_filter).
@@ -152,6 +152,16 @@ int stock_stage(const char *typed, struct fault *f);
 	  .format = N_("%u GB or more"), .usual = { "4", "8", "16", "32" }) \
 	X("disk", "disk", 0, "TYPE", TEXT, 0, N_("only devices whose main disk is ssd, hdd or none"), \
 	  .title = N_("Main disk"), .offered = IN_STOCK_LISTS, .field = "disk", .choice = disks) \
+	X("grade", "grade", 0, "GRADE", TEXT, 0, N_("only devices of this grade, from a to e"), \
+	  .title = N_("Grade"), .offered = IN_STOCK_LISTS | IN_DEPARTURE_LISTS, .fact = "grade", \
+	  .words = &trac__grade__descriptor) \
+	X("system", "system", 0, "NAME", TEXT, 0, \
+	  N_("only devices with this system; linux includes the usual distributions"), \
+	  .title = N_("System"), .offered = IN_STOCK_LISTS | IN_DEPARTURE_LISTS, .fact = "system", \
+	  .usual = { "Linux", "Windows" }) \
+	X("not_seen_since", "not-seen-since", 0, "DATE", TEXT, 0, \
+	  N_("only devices that nobody has received, stored or worked on since the start of this day"), \
+	  .title = N_("Not seen since"), .offered = IN_STOCK_LISTS, .fact = "seen", .is_day = true) \
 	X("shelf", "shelf", 0, "NAME", TEXT, 0, N_("only devices on this shelf"), \
 	  .title = N_("Shelf"), .offered = IN_STOCK_LISTS, .field = "shelf") \
 	X("way", "way", 0, "TYPE", TEXT, 0, \
@@ -182,6 +192,8 @@ struct stock_filters {
 	struct donor_names names;
 	char code[DONORS_SAME_MAX][TEXT_MAX + 1];
 	char *donor_text[2 * DONORS_SAME_MAX + 2];
+	Trac__DeviceFact fact[DEVICE_FACTS_MAX], *facts[DEVICE_FACTS_MAX];
+	char day[DEVICE_FACTS_MAX][TIME_TEXT];
 };
 
 /* The index of a choice is its value in the request. A NULL word ends a list of choices. */
@@ -197,8 +209,9 @@ struct stock_filter {
 	const char *name, *option; /* a NULL name ends the table */
 	enum { FILTER_TEXT, FILTER_NUMBER, FILTER_BOOLEAN } kind;
 	unsigned most;
-	/* The value is stored in this field of StockRequest, or else by read(). */
-	const char *field;
+	/* The value is compared with this fact, or is stored in this field of StockRequest, or else
+	 * by read(). */
+	const char *fact, *field;
 	int (*read)(struct stock_filters *s, const char *text, struct fault *f);
 	/* At most one of these lists the valid words. */
 	const struct stock_choice *choice;
@@ -207,7 +220,7 @@ struct stock_filter {
 	const char *title;    /* N_(); NULL: this is no filter, but a tab or an order */
 	unsigned offered;     /* the lists that have a button for it */
 	const char *format;   /* N_(); shows a number */
-	const char *usual[5]; /* the numbers that are offered */
+	const char *usual[5]; /* the values that are offered */
 	bool is_day;
 };
 extern const struct stock_filter stock_filter_table[];
@@ -274,7 +287,7 @@ struct search_inside {
 
 /* Finds the identifiers that contain the text. A failure gives an empty result. */
 void search_inside(const char *home, const char *text, struct search_inside *s);
-/* The same for the devices of a maker, model, donor or lot. The text is never sent to a hub. */
+/* The same for the devices of a maker, donor or searchable fact. The text is never sent to a hub. */
 void search_words(const char *home, const char *text, struct search_inside *s);
 /* Returns true if the text is unlikely to be part of a serial number. */
 bool search_is_words(const char *text);

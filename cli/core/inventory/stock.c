@@ -21,6 +21,8 @@ static void row_clear(struct stock_row *r)
 	free(r->model);
 	free(r->lot);
 	free(r->donor);
+	for (unsigned i = 0; i < DEVICE_FACTS_MAX; i++)
+		free(r->fact[i]);
 }
 
 void stock_clear(struct stock *s)
@@ -94,6 +96,12 @@ static int add_row(struct stock *s, const Trac__Held *h, struct fault *f)
 		.price_cents = h->has_price_cents ? (int64_t)h->price_cents : -1,
 	};
 	snprintf(r->due, sizeof r->due, "%s", h->due ? h->due : "");
+	for (size_t i = 0; i < h->n_fact; i++) {
+		const char *name = h->fact[i]->name;
+		const struct device_fact *fact = device_fact_named(name ? name : "");
+		if (fact && !r->fact[fact - device_facts])
+			r->fact[fact - device_facts] = copy(h->fact[i]->value);
+	}
 	bool whole = r->reference && r->device && r->brand && r->model && r->lot && r->donor;
 	return whole ? 0 : fault_set(f, FAULT_IO, "no memory");
 }

@@ -168,6 +168,26 @@ static void set_field(Trac__StockRequest *q, const char *name, const char *text,
 	memcpy((char *)q + field->quantifier_offset, &is_set, sizeof is_set);
 }
 
+static int add_fact(struct stock_filters *s, const struct stock_filter *filter, const char *text,
+		    struct fault *f)
+{
+	const size_t i = s->request.n_fact++;
+	struct civil day;
+	if (filter->words)
+		text = word_of(filter->words, word_value(filter->words, text), false);
+	if (filter->is_day) {
+		if (period_parse_limit(filter->option, text, &day, f) < 0)
+			return -1;
+		text = date_text(civil_to_ms(&day), 0, false, s->day[i]);
+	}
+	trac__device_fact__init(&s->fact[i]);
+	s->fact[i].name = (char *)filter->fact;
+	s->fact[i].value = (char *)text;
+	s->facts[i] = &s->fact[i];
+	s->request.fact = s->facts;
+	return 0;
+}
+
 const struct stock_filter *stock_filters_read(struct stock_filters *s, const char *home,
 					      stock_value *value, const void *ctx, struct fault *f)
 {
@@ -177,6 +197,8 @@ const struct stock_filter *stock_filters_read(struct stock_filters *s, const cha
 		const char *text = value(ctx, filter);
 		const int number = text ? read_value(filter, text, f) : 0;
 		if (number < 0 || (text && filter->read && filter->read(s, text, f) < 0))
+			return filter;
+		if (text && filter->fact && add_fact(s, filter, text, f) < 0)
 			return filter;
 		if (text && filter->field)
 			set_field(q, filter->field, text, number);
