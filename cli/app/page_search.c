@@ -238,7 +238,7 @@ static int write_results(struct visit *v, struct results *r, struct fault *f)
 		ui_card_end(v);
 	}
 	if (write_parties(v, r, f) < 0 || write_remarks(v, &r->remarks, f) < 0
-	    || write_devices(v, _("By maker, model, donor or lot"), &r->words.found, f) < 0
+	    || write_devices(v, _("By maker, model, system, donor or lot"), &r->words.found, f) < 0
 	    || write_devices(v, _("Did you mean one of these similar numbers?"), like, f) < 0)
 		return -1;
 	const int rc = write_devices(v,

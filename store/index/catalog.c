@@ -4,6 +4,7 @@
 
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
+#include "proto/facts/facts.h"
 #include "proto/redaction/erases.h"
 #include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
@@ -52,15 +53,27 @@ static struct position page_of(struct position at)
 
 void catalog_describe(const Trac__Event *e, catalog_text_visit *visit, void *ctx)
 {
-	const char *text[4] = { NULL, NULL, NULL, e->lot };
-	event_model(e, &text[0], &text[1]);
+	const char *text[2] = { NULL, NULL }, *model;
+	char value[TEXT_MAX + 1];
+	event_model(e, &text[0], &model);
 	if (e->body_case == TRAC__EVENT__BODY_RECEIVED
 	    || e->body_case == TRAC__EVENT__BODY_COLLECTED)
-		text[2] = event_donor(e);
-	for (size_t i = 0; i < 4 + e->n_device; i++) {
-		const char *one = i < 4 ? text[i] : e->device[i - 4]->maker;
+		text[1] = event_donor(e);
+	for (size_t i = 0; i < 2 + e->n_device; i++) {
+		const char *one = i < 2 ? text[i] : e->device[i - 2]->maker;
 		if (one && strlen(one) <= TEXT_MAX)
 			visit(ctx, one);
+	}
+	for (const struct device_fact *fact = device_facts; fact->name; fact++) {
+		if (!(fact->uses & FACT_IN_SEARCH))
+			continue;
+		fact->text(e, value);
+		if (!*value)
+			continue;
+		visit(ctx, value);
+		const char *family = fact->family ? fact->family(value) : NULL;
+		if (family)
+			visit(ctx, family);
 	}
 }
 
