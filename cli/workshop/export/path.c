@@ -2,6 +2,7 @@
 #include "cli/workshop/export/path.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/core/fields/body.h"
@@ -15,6 +16,7 @@
 #include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/event/reflect.h"
+#include "proto/facts/facts.h"
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 
@@ -133,6 +135,13 @@ static bool take_device(struct path *p, const char *text)
 			return true;
 		}
 	}
+	const bool is_fact = !strncmp(text, "fact.", 5);
+	const struct device_fact *fact = is_fact ? device_fact_named(text + 5) : NULL;
+	if (fact) {
+		p->from = PATH_FACT;
+		p->which = (int)(fact - device_facts);
+		return true;
+	}
 	p->from = PATH_IDENT;
 	p->which = ident;
 	return ident > 0;
@@ -178,6 +187,8 @@ static void path_near(const char *typed, char out[PATH_MAX_SIZE])
 		compare(&n, "", device_word[i]);
 	for (unsigned i = 0; i < REUSE_WORDS; i++)
 		compare(&n, "reuse", reuse_name[i]);
+	for (const struct device_fact *fact = device_facts; fact->name; fact++)
+		compare(&n, "fact", fact->name);
 	for (int r = 0; r < RULE_COUNT; r++)
 		compare(&n, "verdict", rule_name((enum rule)r));
 	for (unsigned i = 0; i < KIND_COUNT; i++) {
@@ -496,6 +507,27 @@ static void write_verdict(const struct export_row *row, const struct path *p, st
 		     : truth_name(truth));
 }
 
+/* The days are those of the workshop that has the device, or had it last. */
+static void write_fact(const struct export_row *row, const struct path *p, struct buffer *out)
+{
+	const struct device_fact *fact = &device_facts[p->which];
+	const struct life *l = row->life;
+	const struct life_input *arrival = life_arrival(l, *l->holder ? l->holder : NULL);
+	const struct device_fact_source source = device_fact_source(
+		&row->view->lives, &row->view->parts, l, arrival ? arrival->author : l->holder);
+	char value[TEXT_MAX + 1];
+	device_fact_read(fact, &source, value);
+	if (!*value)
+		return;
+	if (fact->kind == FACT_IS_NUMBER || fact->kind == FACT_IS_SIZE)
+		write_number(strtoll(value, NULL, 10), p->form, out);
+	else if (fact->words && p->form == FORM_FRENCH)
+		write_format(out, "%s",
+			     word_label(fact->words, word_value(fact->words, value), true));
+	else
+		write_string(&(struct cell){ .path = p, .out = out }, value);
+}
+
 void path_write(const struct export_row *row, const struct path *p, struct buffer *out)
 {
 	if (p->from == PATH_TEXT)
@@ -510,6 +542,8 @@ void path_write(const struct export_row *row, const struct path *p, struct buffe
 		return;
 	else if (p->from == PATH_IDENT)
 		write_ident(row->life, p->which, false, out);
+	else if (p->from == PATH_FACT)
+		write_fact(row, p, out);
 	else if (p->from == PATH_VERDICT)
 		write_verdict(row, p, out);
 	else

@@ -3,6 +3,7 @@
  *
  *	serial, imei, asset_tag ...    an identifier of the device
  *	maker, type, state, data ...   what trac show says of the device
+ *	fact.system                    a fact of proto/facts/facts.c
  *	graded.grade                   a field of the last event of that kind that counts
  *	model                          the same of any kind
  *	reuse.quarter                  of trac export reuse (reuse.h)
@@ -18,7 +19,8 @@
 
 #define PATH_MAX_SIZE 160
 
-enum path_from { PATH_TEXT, PATH_IDENT, PATH_DEVICE, PATH_VERDICT, PATH_EVENT, PATH_REUSE };
+enum path_from { PATH_TEXT, PATH_IDENT, PATH_DEVICE, PATH_VERDICT, PATH_EVENT, PATH_REUSE,
+		 PATH_FACT };
 enum path_form {
 	FORM_PLAIN, FORM_FRENCH, FORM_DATE, FORM_DAY, FORM_MONTH, FORM_GIGABYTES, FORM_KILOGRAMS,
 	FORM_EUROS, FORM_COUNT,
@@ -26,7 +28,7 @@ enum path_form {
 
 struct path {
 	enum path_from from;
-	int which;                     /* identifier kind, enum path_device, rule, reuse_word */
+	int which;                     /* identifier kind, enum path_device, rule, reuse_word, fact */
 	const struct kind *kind;       /* of the event; NULL: any */
 	bool envelope;                 /* the field is one that all kinds have */
 	char field[PATH_MAX_SIZE];     /* "medium.serial"; PATH_TEXT: the text */

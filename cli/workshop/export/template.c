@@ -11,6 +11,7 @@
 #include "cli/workshop/export/reuse.h"
 #include "cli/workshop/files/source.h"
 #include "proto/event/check.h"
+#include "proto/facts/facts.h"
 
 /* Values of one cell: Excel takes 32,767 characters. */
 #define VALUE_BYTES_MAX 32767
@@ -108,6 +109,8 @@ static int take_words(struct template *t, struct csv *c, struct fault *f)
 static enum book_cell holds(const struct path *p)
 {
 	if (p->from == PATH_REUSE && reuse_is_number((enum reuse_word)p->which))
+		return BOOK_NUMBER;
+	if (p->from == PATH_FACT && device_facts[p->which].kind == FACT_IS_NUMBER)
 		return BOOK_NUMBER;
 	switch (p->form) {
 	case FORM_DATE:
