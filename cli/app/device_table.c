@@ -1,4 +1,5 @@
-/* A table of devices with their model, memory, disk, step and shelf, as HTML or CSV. */
+/* A table of devices with their model, facts, step and shelf, as HTML or CSV. */
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,17 +17,23 @@
 #include "cli/web/listing.h"
 #include "cli/workshop/trays/trays.h"
 #include "proto/device/device.h"
+#include "proto/facts/facts.h"
 #include "store/private/placements.h"
 
 #define CELL_SIZE (2 * TEXT_MAX + 2)
+#define GIBIBYTE (UINT64_C(1) << 30)
+#define GIGABYTE UINT64_C(1000000000)
+/* The columns of an export that precede the facts. */
+#define OWN_COLUMNS_MAX 12
 
 /* The texts of one device; "" if something is not known. */
 struct row {
 	char model[CELL_SIZE], memory[NUMBER_TEXT], disk[CELL_SIZE];
 	const char *status, *icon, *step;
 	char date[NUMBER_ROOM], due[NUMBER_ROOM];
-	char place[CELL_SIZE];       /* the shelf, or who has or will get the device */
-	char donor[DONOR_NAME_SIZE]; /* only for a departure */
+	char place[CELL_SIZE]; /* the shelf, or who has or will get the device */
+	struct donor donor;    /* only in an export */
+	char fact[DEVICE_FACTS_MAX][TEXT_MAX + 1];
 	bool is_late;
 };
 
@@ -119,11 +126,9 @@ static void read_step_away(const struct lookup *k, const struct life *l, const T
 
 /* --- the other cells --- */
 
-static void read_specs(const struct lookup *k, const struct life *l, struct row *r)
+static void read_specs(const struct lookup *k, const struct life *l, struct specs s, struct row *r)
 {
-	const struct view *v = &k->query.view;
 	const bool french = k->visit->page.french;
-	const struct specs s = life_specs(&v->lives, &v->parts, (unsigned)(l - v->lives.life));
 	const struct life_input *named = life_identified(l);
 	const char *type = word_of(&trac__device_type__descriptor, (int)l->type, false);
 	const char *disk = word_label(&trac__medium_type__descriptor, (int)s.disk_type, french);
@@ -144,6 +149,22 @@ static void read_specs(const struct lookup *k, const struct life *l, struct row 
 		 : disk        ? disk
 			       : "",
 		 disk && *size ? " " : "", size, more);
+}
+
+/* `departure` is NULL for the device as it is now. */
+static void read_facts(const struct lookup *k, const struct life *l,
+		       const struct life_line *departure, struct row *r)
+{
+	const struct view *v = &k->query.view;
+	struct device_fact_source source = device_fact_source(&v->lives, &v->parts, l,
+							      k->visit->web->member);
+	struct life stay = *l;
+	if (departure)
+		stay.line_count = (unsigned)(departure - l->line) + 1;
+	source.stay = &stay;
+	for (unsigned i = 0; device_facts[i].name; i++)
+		device_fact_read(&device_facts[i], &source, r->fact[i]);
+	read_specs(k, l, source.specs, r);
 }
 
 static const Trac__Event *last_event(const struct life *l, uint64_t kinds)
@@ -202,7 +223,6 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 	else if (kind != TABLE_HERE && l->state == STATE_DISTRIBUTED && given)
 		place = parties_recipient_label(user ? user->input->event : given);
 	snprintf(r->place, sizeof r->place, "%s", place ? place : "");
-	read_specs(k, l, r);
 	read_date(k, l, is_here, r);
 	if (is_here)
 		read_step_here(&k->query.view, l, r);
@@ -250,10 +270,7 @@ static int read_donor(const struct lookup *k, const struct life *l, unsigned cyc
 		      struct fault *f)
 {
 	const struct life_line *line = life_origin(l, cycle).donor_line;
-	struct donor donor = { 0 };
-	const int rc = line ? parties_find_donor(k->visit->web->c->home, line, &donor, f) : 0;
-	memcpy(r->donor, donor.name, sizeof r->donor);
-	return rc;
+	return line ? parties_find_donor(k->visit->web->c->home, line, &r->donor, f) : 0;
 }
 
 static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fault *f)
@@ -266,11 +283,14 @@ static int find_row(const struct lookup *k, unsigned i, struct row *r, struct fa
 							    : NULL;
 		if (t->reference ? !line : !life_is_meant(l, t->device[i]) || life_is_void(l))
 			continue;
-		const int rc = read_row(k, l, t->device[i], r, f);
-		if (rc < 0 || !line || !t->listed)
-			return rc;
-		read_departure(k, l, line, &t->listed[i], r);
-		return k->is_export ? read_donor(k, l, line->cycle, r, f) : 0;
+		const struct life_line *departure = t->listed ? line : NULL;
+		if (read_row(k, l, t->device[i], r, f) < 0)
+			return -1;
+		read_facts(k, l, departure, r);
+		if (departure)
+			read_departure(k, l, departure, &t->listed[i], r);
+		const unsigned cycle = departure ? departure->cycle : l->cycle_count - 1;
+		return k->is_export ? read_donor(k, l, cycle, r, f) : 0;
 	}
 	const struct part_life *part = parts_find(&v->parts, t->device[i]);
 	const bool is_disk = part && part->component == TRAC__COMPONENT__DISK && part->stay_count;
@@ -341,6 +361,39 @@ static const char *cell(const char *text)
 	return *text ? foreign(text) : "–";
 }
 
+/* Memory is sold in powers of 1024, and disks in powers of 1000. */
+static void write_gigabytes(uint64_t bytes, bool french, char out[NUMBER_TEXT])
+{
+	const uint64_t unit = bytes % GIBIBYTE == 0 ? GIBIBYTE : GIGABYTE;
+	const uint64_t tenths = (bytes / 10 + unit / 200) / (unit / 100);
+	if (tenths % 10)
+		snprintf(out, NUMBER_TEXT, "%" PRIu64 "%c%u", tenths / 10, french ? ',' : '.',
+			 (unsigned)(tenths % 10));
+	else
+		snprintf(out, NUMBER_TEXT, "%" PRIu64, tenths / 10);
+}
+
+/* Returns a fact for people, in a form that a spreadsheet can sort and add. */
+static const char *fact_text(const struct device_fact *fact, const struct row *r, bool french,
+			     char room[NUMBER_TEXT])
+{
+	const char *value = r->fact[fact - device_facts];
+	if (*value && fact->words == &trac__device_type__descriptor)
+		return device_type_name(value);
+	if (*value && fact->words)
+		return word_label(fact->words, word_value(fact->words, value), french);
+	if (!*value || fact->kind != FACT_IS_SIZE)
+		return value;
+	write_gigabytes(strtoull(value, NULL, 10), french, room);
+	return room;
+}
+
+/* The other kinds of tables need their width for recipients and days. */
+static bool has_column(const struct device_table *t, const struct device_fact *fact)
+{
+	return t->kind == TABLE_HERE && (fact->uses & FACT_IN_LIST);
+}
+
 static void write_fne_gaps(struct visit *v, const struct stock_row *d, const char *device)
 {
 	for (const struct fne_gap_text *t = fne_gap_texts; t->gap; t++) {
@@ -389,6 +442,12 @@ static void write_html_row(struct visit *v, const struct device_table *t, unsign
 	if (!left)
 		html(v, "<td class=\"num wide\">%s</td><td class=\"wide capital\">%s</td>",
 		     cell(r->memory), cell(r->disk));
+	for (const struct device_fact *fact = device_facts; fact->name; fact++) {
+		char room[NUMBER_TEXT];
+		if (has_column(t, fact))
+			html(v, "<td class=\"wide fact\">%s</td>",
+			     cell(fact_text(fact, r, v->page.french, room)));
+	}
 	html(v, "<td>%s", ui_badge(r->status, r->icon, r->step));
 	if (left && left->back_ms)
 		html(v, "<small>%s</small>",
@@ -433,6 +492,10 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 		write_heading(v, t, "num wide", "memory", _("Memory"));
 		write_heading(v, t, "wide", "disk", _("Main disk"));
 	}
+	for (const struct device_fact *fact = device_facts; fact->name; fact++) {
+		if (has_column(t, fact))
+			write_heading(v, t, "wide", NULL, _(fact->label));
+	}
 	write_heading(v, t, "", "step", _("Stage"));
 	write_heading(v, t, "num wide", "date", _(titles[t->kind].date));
 	write_heading(v, t, "", t->kind == TABLE_HERE || t->kind == TABLE_LEFT ? "shelf" : NULL,
@@ -446,6 +509,36 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 	const int rc = write_rows(v, t, write_html_row, f);
 	list_table_end(v);
 	return rc;
+}
+
+/* Writes the cells of `own` that are not NULL, and then the facts of the row, or their titles if
+ * `r` is NULL. The first cell already has the model. */
+static void write_csv_line(struct visit *v, const char *const own[OWN_COLUMNS_MAX],
+			   const struct row *r)
+{
+	const char *cells[OWN_COLUMNS_MAX + DEVICE_FACTS_MAX + 1];
+	char room[DEVICE_FACTS_MAX][NUMBER_TEXT];
+	unsigned count = 0;
+	for (unsigned i = 0; i < OWN_COLUMNS_MAX; i++) {
+		if (own[i])
+			cells[count++] = own[i];
+	}
+	for (const struct device_fact *fact = device_facts; fact->name; fact++) {
+		if (strcmp(fact->name, "model") == 0)
+			continue;
+		if (r)
+			cells[count++] = fact_text(fact, r, v->page.french,
+						   room[fact - device_facts]);
+		else if (fact->kind == FACT_IS_SIZE)
+			cells[count++] = ui_text(_("%s (GB)"), _(fact->label));
+		else
+			cells[count++] = _(fact->label);
+	}
+	cells[count] = NULL;
+	if (r)
+		list_csv_row(v, cells);
+	else
+		list_csv_begin(v, _("devices.csv"), cells);
 }
 
 static void write_csv_row(struct visit *v, const struct device_table *t, unsigned i,
@@ -465,9 +558,19 @@ static void write_csv_row(struct visit *v, const struct device_table *t, unsigne
 								     : _("no");
 	const char *date = left ? date_mark(day, left->is_estimated) : r->date;
 	const char *more = left ? price : titles[t->kind].due ? r->due : NULL;
-	list_csv_row(v, (const char *const[]){ r->model, name_at(t, i), r->memory, r->disk, r->step,
-					       date, r->place, more, left ? left->donor : NULL,
-					       r->donor, back, sale, NULL });
+	const char *const own[OWN_COLUMNS_MAX] = { r->model,
+						   name_at(t, i),
+						   r->memory,
+						   r->disk,
+						   r->step,
+						   date,
+						   r->place,
+						   more,
+						   left ? left->donor : r->donor.number,
+						   r->donor.name,
+						   left ? back : NULL,
+						   left ? sale : NULL };
+	write_csv_line(v, own, r);
 }
 
 static struct device_table part_of(const struct device_table *t, unsigned first, unsigned most)
@@ -490,14 +593,22 @@ static struct device_table part_of(const struct device_table *t, unsigned first,
 int device_table_export(struct visit *v, const struct device_table *t, struct fault *f)
 {
 	const char *more = t->listed ? N_("Price") : titles[t->kind].due;
+	const char *const own[OWN_COLUMNS_MAX] = {
+		_("Model"),
+		_("Serial no."),
+		_("Memory"),
+		_("Main disk"),
+		_("Stage"),
+		_(titles[t->kind].date),
+		_(titles[t->kind].place),
+		more ? _(more) : NULL,
+		_("Donor"),
+		_("Donor's name"),
+		t->listed ? _("Back on") : NULL,
+		t->listed ? _("Sale counted in the report") : NULL,
+	};
 	if (!v->out.used)
-		list_csv_begin(v, _("devices.csv"),
-			       (const char *const[]){
-				       _("Model"), _("Serial no."), _("Memory"), _("Main disk"),
-				       _("Stage"), _(titles[t->kind].date),
-				       _(titles[t->kind].place), more ? _(more) : NULL,
-				       t->listed ? _("Donor") : NULL, _("Donor's name"),
-				       _("Back on"), _("Sale counted in the report"), NULL });
+		write_csv_line(v, own, NULL);
 	/* All parts share this connection, so that the schema is read only once. */
 	struct texts *typed = typed_open(v->web->c->home);
 	int rc = 0;

@@ -20,17 +20,18 @@ static const struct tab {
 	const char *name, *title;
 	enum table_kind kind;
 	Trac__DeviceView view;
+	const char *parent; /* If set, the list is offered as a filter of that tab. */
 } tabs[] = {
-	{ "", N_("At the workshop"), TABLE_HERE, VIEW(HERE) },
-	{ "wipe", N_("To wipe"), TABLE_HERE, VIEW(WIPE) },
-	{ "work", N_("To prepare"), TABLE_HERE, VIEW(WORK) },
-	{ "repair", N_("To repair"), TABLE_HERE, VIEW(REPAIR) },
-	{ "ready", N_("Ready to leave"), TABLE_HERE, VIEW(READY) },
-	{ "reserved", N_("Reservations"), TABLE_RESERVED, VIEW(RESERVED) },
-	{ "lent", N_("On loan"), TABLE_LENT, VIEW(LENT) },
-	{ "expected", N_("Awaited"), TABLE_EXPECTED, VIEW(HERE) },
-	{ "left", N_("Gone"), TABLE_LEFT, VIEW(LEFT) },
-	{ "incomplete", N_("To complete"), TABLE_LEFT, VIEW(INCOMPLETE) },
+	{ "", N_("At the workshop"), TABLE_HERE, VIEW(HERE), NULL },
+	{ "wipe", N_("To wipe"), TABLE_HERE, VIEW(WIPE), NULL },
+	{ "work", N_("To prepare"), TABLE_HERE, VIEW(WORK), NULL },
+	{ "repair", N_("To repair"), TABLE_HERE, VIEW(REPAIR), NULL },
+	{ "ready", N_("Ready to leave"), TABLE_HERE, VIEW(READY), NULL },
+	{ "reserved", N_("Reservations"), TABLE_RESERVED, VIEW(RESERVED), "" },
+	{ "lent", N_("On loan"), TABLE_LENT, VIEW(LENT), NULL },
+	{ "expected", N_("Awaited"), TABLE_EXPECTED, VIEW(HERE), NULL },
+	{ "left", N_("Gone"), TABLE_LEFT, VIEW(LEFT), NULL },
+	{ "incomplete", N_("To complete"), TABLE_LEFT, VIEW(INCOMPLETE), "left" },
 };
 
 static const struct tab *read_tab(const struct visit *v)
@@ -86,8 +87,11 @@ static const char *label_of(const struct visit *v, const struct stock_filter *fi
 		if (strcmp(c->word, value) == 0)
 			return _(c->label);
 	}
-	if (filter->words)
-		return word_label(filter->words, word_value(filter->words, value), v->page.french);
+	if (filter->words) {
+		const char *label = word_label(filter->words, word_value(filter->words, value),
+					       v->page.french);
+		return filter->fact ? ui_text("%s %s", _(filter->title), label) : label;
+	}
 	if (filter->kind == FILTER_BOOLEAN)
 		return _(filter->title);
 	struct civil c;
@@ -167,9 +171,9 @@ static int write_choices(struct visit *v, const struct stock_filter *filter, str
 	for (unsigned i = 0; filter->words && i < filter->words->n_values; i++)
 		write_choice(v, filter,
 			     word_of(filter->words, filter->words->values[i].value, false));
-	for (const char *const *number = filter->usual; *number; number++)
-		write_choice(v, filter, *number);
-	if (!filter->choice && !filter->words && !*filter->usual)
+	for (const char *const *usual = filter->usual; *usual; usual++)
+		write_choice(v, filter, *usual);
+	if (!filter->choice && !filter->words && filter->kind == FILTER_TEXT)
 		html(v,
 		     "<span><input form=\"filter\" type=\"%s\" name=\"%s\" "
 		     "aria-label=\"%s\" required></span><button form=\"filter\">%s</button>",
@@ -177,24 +181,40 @@ static int write_choices(struct visit *v, const struct stock_filter *filter, str
 	return 0;
 }
 
+static void write_active_filter(struct visit *v, const char *address, const char *label)
+{
+	html(v,
+	     "<a href=\"%s\" aria-current=\"true\"" ICON(
+		     "x-lg") "><span class=\"unseen\">%s </span>%s</a>",
+	     address, _("Remove the filter"), label);
+}
+
 static int write_filters(struct visit *v, const struct stock *s, struct fault *f)
 {
+	const struct tab *tab = read_tab(v);
 	const unsigned list = s->is_away ? IN_DEPARTURE_LISTS : IN_STOCK_LISTS;
 	for (const struct stock_filter *one = stock_filter_table; one->name; one++) {
 		if (one->offered && strcmp(one->name, visit_arg(v, "add")) == 0)
 			return write_choices(v, one, f);
 	}
+	/* A phone shows only the first filters, so those that apply come first. */
+	if (tab->parent)
+		write_active_filter(v, list_address(v, "step", tab->parent), _(tab->title));
 	for (const struct stock_filter *one = stock_filter_table; one->name; one++) {
 		const char *value = visit_arg(v, one->name);
 		if (*value && one->title)
-			html(v,
-			     "<a href=\"%s\" aria-current=\"true\"" ICON(
-				     "x-lg") "><span class=\"unseen\">%s </span>%s</a>",
-			     list_address(v, one->name, ""), _("Remove the filter"),
-			     label_of(v, one, value));
-		else if (one->offered & list)
+			write_active_filter(v, list_address(v, one->name, ""),
+					    label_of(v, one, value));
+	}
+	for (const struct stock_filter *one = stock_filter_table; one->name; one++) {
+		if (!*visit_arg(v, one->name) && (one->offered & list))
 			html(v, "<a href=\"%s\"" ICON("plus-lg") ">%s</a>",
 			     list_address(v, "add", one->name), _(one->title));
+	}
+	for (const struct tab *t = tabs; t < tabs + COUNT(tabs); t++) {
+		if (t->parent && strcmp(t->parent, tab->name) == 0)
+			html(v, "<a href=\"%s\"" ICON("plus-lg") ">%s</a>",
+			     list_address(v, "step", t->name), _(t->title));
 	}
 	return 0;
 }
@@ -203,14 +223,15 @@ static int write_filters(struct visit *v, const struct stock *s, struct fault *f
 
 static void write_tabs(struct visit *v, const struct stock *r)
 {
+	const char *current = read_tab(v)->parent ? read_tab(v)->parent : read_tab(v)->name;
 	char number[NUMBER_ROOM];
 	html(v, "<nav class=\"tabs many\" aria-label=\"%s\">", _("Stage"));
 	for (const struct tab *t = tabs; t < tabs + COUNT(tabs); t++) {
-		if (t->view == VIEW(INCOMPLETE) && read_tab(v)->kind != TABLE_LEFT)
+		if (t->parent)
 			continue;
 		html(v, "<a href=\"%s\"%s>%s", list_address(v, "step", t->name),
-		     t == read_tab(v) ? " aria-current=\"true\"" : "", _(t->title));
-		if (t->kind != TABLE_EXPECTED && t->view != VIEW(INCOMPLETE))
+		     strcmp(t->name, current) == 0 ? " aria-current=\"true\"" : "", _(t->title));
+		if (t->kind != TABLE_EXPECTED)
 			html(v, " <span class=\"badge\">%s</span>",
 			     html_number(&v->page, r->in_view[t->view], number));
 		html(v, "</a>\n");

@@ -1,4 +1,5 @@
 """The steps of one-list.sh."""
+import csv
 import datetime
 import random
 import urllib.parse
@@ -22,7 +23,13 @@ DEVICES = [{
     'disk': dice.choice(['ssd', 'hdd', 'none']), 'donor': dice.choice(DONORS), 'shelf': None,
     'way': dice.choice([None, 'given', 'lent', 'other'] + 6 * ['sold']), 'price': 1000 + n,
 } for n, number in enumerate(dice.sample(range(1000000, 9999999), 620))]
+for d in DEVICES:
+    d.update(grade=dice.choice([None, 'a', 'b']), seen=d['since'],
+             system=dice.choice([None, 'Debian', 'Emmabuntüs', 'Linux Quenvelle', 'Windows']))
 TESTS = {
+    'system': lambda d, v: d['system'] not in (None, 'Windows') if v == 'linux'
+    else (d['system'] or '').lower().endswith(v),
+    'not_seen_since': lambda d, v: d['seen'] < v,
     'step': lambda d, v: d['way'] == 'lent' if v == 'lent' else bool(d['way']) == (v == 'left'),
     'memory': lambda d, v: d['memory'] >= int(v), 'with_data': lambda d, v: d['disk'] != 'none',
     'from': lambda d, v: d['since'] >= v, 'to': lambda d, v: d['since'] <= v,
@@ -37,6 +44,9 @@ QUERIES = [
     'step=here&sort=date&lot=lot+2026-1&type=desktop', 'step=here&sort=serial&memory=8&disk=ssd',
     'step=here&sort=date&shelf=A1', 'step=here&sort=since&stage=identified&older=30',
     'step=here&sort=memory&with_data=true', 'step=here&sort=date&donor=21310395500018',
+    'step=here&sort=date&type=laptop&grade=a&system=linux', 'step=left&system=linux&sort=serial',
+    'step=left&grade=b&donor=213105554', 'step=here&sort=serial&not_seen_since=2024-01-01',
+    'step=left&system=windows&from=2023-03-01',
 ]
 
 
@@ -50,6 +60,13 @@ def fill(shop):
                         donor=d['donor'], lot=d['lot'], date=day(d['n'])),
                    dict(device, kind='identified', device_type=d['type'], model=d['model'],
                         memory=str(d['memory']), date=d['since'], **disk)]
+        if d['grade']:
+            events.append(dict(device, kind='graded', grade=d['grade'], date=d['since']))
+        if d['system']:
+            events.append(dict(device, kind='os_installed', system=d['system'], version='11',
+                               licence='existing', date=d['since']))
+        if not d['way'] and d['system']:
+            d['stage'] = 'in_work'
         if not d['way']:
             continue
         d['since'] = day(d['n'] + 2)
@@ -61,7 +78,7 @@ def fill(shop):
         events.append(dict(device, date=d['since'], **left))
     shop.record(*events)
     for d in [d for d in DEVICES if not d['way']][:3]:
-        d.update(shelf='A1', stage='stocked')
+        d.update(shelf='A1', stage='stocked', seen='today')
         assert not shop.act(d['serial'], 'stored', place='storeroom', shelf='A1')
 
 
@@ -112,4 +129,45 @@ def check_lists(shop):
         assert api.get('/devices', 400, **{name: value})['field'] == name
 
 
-run(fill, check_lists)
+def check_facts(shop):
+    """The command and both exports return what was entered, and nothing for an unknown fact."""
+    stock = {d['device']: d for d in shop.query('stock')['devices']}
+    saved = {row['Serial no.']: row
+             for row in csv.DictReader(shop.get('/devices?csv=1').splitlines())}
+    exported = {row['Serial']: row for row in csv.DictReader(
+        shop.trac('export', 'devices', '--as', 'csv').splitlines())}
+    for d in true_list({'step': 'here'}):
+        system = d['system'] and d['system'] + ' 11'
+        row = stock[d['serial']]
+        assert [row[key] for key in ('grade', 'system', 'memory_bytes', 'arrived', 'cpu')] == [
+            d['grade'], system, d['memory'] << 30, day(d['n']), None], row
+        for row in saved[d['serial']], exported[d['serial']]:
+            assert [row['Grade'].lower(), row['System'], row['Memory (GB)']] == [
+                d['grade'] or '', system or '', str(d['memory'])], row
+        row = saved[d['serial']]
+        assert (row['Arrived on'], row['Lot']) == (day(d['n']), d['lot']), row
+        assert row['Type'].startswith(d['type']) and d['donor'] in (row['Donor'], row["Donor's name"])
+    windows = {d['serial'] for d in DEVICES if d['system'] == 'Windows'}
+    found = set(listed(shop.main('/devices?q=linux')))
+    assert found and not found & windows
+    quenvelle = [d['serial'] for d in true_list({'step': 'here', 'system': 'quenvelle'})]
+    assert sorted(quenvelle) == sorted(
+        d['device'] for d in shop.query('stock', '--system', 'quenvelle')['devices'])
+
+
+def check_seen(shop):
+    """An edit is no proof that the device is there, but shelving it again is."""
+    def is_unseen():
+        rows = shop.query('stock', '--not-seen-since', '2026-01-01')['devices']
+        return device['serial'] in [d['device'] for d in rows]
+
+    device = next(d for d in true_list({'step': 'here'}) if not d['shelf'])
+    shop.record({'kind': 'stocked', 'serial': device['serial'], 'place': 'storeroom',
+                 'date': '2025-12-31'})
+    shop.trac('edit', device['serial'], 'model=ZBook 15')
+    assert is_unseen()
+    assert not shop.act(device['serial'], 'stored', place='storeroom', shelf='B2')
+    assert not is_unseen()
+
+
+run(fill, check_lists, check_facts, check_seen)
