@@ -1,9 +1,10 @@
-/* The questions of a form that are not fields of its event: the day, and the placement. */
+/* The questions of a form that a terminal does not ask: facts, the day, and the placement. */
 #include "cli/app/form.h"
 
 #include <string.h>
 
 #include "cli/web/ui.h"
+#include "proto/facts/facts.h"
 
 /* The day on which the form was written. A kept form then moves on to the next day by itself. */
 #define WRITTEN_ON "written_on"
@@ -72,12 +73,39 @@ static void write_warranty(struct visit *v, const struct act_form *f)
 	     strcmp(chosen, "0") ? "" : " selected", _("No warranty"));
 }
 
+/* An answer would apply to all the devices, so a fact that one of them has is not asked for. */
+static bool is_known(const struct act_form *f, const struct device_fact *fact)
+{
+	char value[TEXT_MAX + 1] = "";
+	for (const struct form *s = f->act->device; !*value && s < f->act->device + f->act->count;
+	     s++) {
+		if (!form_life(s))
+			continue;
+		const struct view *view = &s->known.life->view;
+		const struct device_fact_source source =
+			device_fact_source(&view->lives, &view->parts, form_life(s), s->member);
+		device_fact_read(fact, &source, value);
+	}
+	return *value;
+}
+
+static void write_facts(struct visit *v, const struct act_form *f)
+{
+	for (const struct device_fact *fact = device_facts; fact->name; fact++) {
+		if ((fact->uses & FACT_IN_RECEPTION) && !is_known(f, fact))
+			write_input(v, ui_text("<span>%s</span>", _(fact->label)), fact->name,
+				    "autocomplete=\"off\"", answer(f, fact->name, ""), false);
+	}
+}
+
 void form_write_details(struct visit *v, const struct act_form *f)
 {
 	const struct action *k = f->kind;
 	const char *replaced = fields_value(f->answers, ANSWER_REPLACES);
 	if (replaced)
 		form_hidden(v, ANSWER ANSWER_REPLACES, replaced);
+	if (k->id == ACTION_RECEIVED)
+		write_facts(v, f);
 	if (k->id == ACTION_RESERVED)
 		write_input(v,
 			    ui_text("<span>%s</span> <small>%s</small>", _("For whom?"),

@@ -44,6 +44,16 @@ const char *look_due_as(const struct tray *t, const struct life *l)
 	return NULL;
 }
 
+/* A scan has no answers if no form is shown. The tray then keeps those that it has. */
+static bool has_answers(const struct visit *v)
+{
+	for (unsigned i = 0; i < v->args.count; i++) {
+		if (!strncmp(v->args.at[i].name, ANSWER, strlen(ANSWER)))
+			return true;
+	}
+	return false;
+}
+
 /* The tray gets the device, and what was answered so far. Elsewhere it is kept in mind: who has
  * forgotten the tray scans nothing again. */
 static int look_put(struct visit *v, const char *code, bool on_tray, struct fault *f)
@@ -65,7 +75,9 @@ static int look_put(struct visit *v, const char *code, bool on_tray, struct faul
 	if (due)
 		snprintf(plain, sizeof plain, "%s", due);
 	query_clear(&k);
-	if (mine && on_tray && v->args.count)
+	if (mine && on_tray)
+		fields_drop(&mine->answers, TRAY_FINISHED);
+	if (mine && on_tray && has_answers(v))
 		rc = form_answers(v, &mine->answers, f);
 	if (mine && rc == 0)
 		rc = !on_tray ? tray_see(mine, plain, now_ms, f)

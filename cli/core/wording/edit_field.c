@@ -10,25 +10,27 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/device_type.h"
 #include "proto/event/reflect.h"
+#include "proto/facts/facts.h"
 
 #define GIBIBYTE (UINT64_C(1) << 30)
 
+/* A field that edits a fact has the label and the words of that fact. */
 static const struct {
-	const char *name, *label;
+	const char *name, *label, *fact;
 } field_row[EDIT_FIELDS] = {
 	[EDIT_IMEI] = { "imei", "IMEI" },
 	[EDIT_SERIAL] = { "serial", N_("Serial no.") },
 	[EDIT_BRAND] = { "brand", N_("Maker") },
-	[EDIT_MODEL] = { "model", N_("Model") },
-	[EDIT_TYPE] = { "device_type", N_("Type") },
-	[EDIT_CPU] = { "cpu", N_("Processor") },
-	[EDIT_MEMORY] = { "memory_bytes", N_("Memory") },
+	[EDIT_MODEL] = { "model", .fact = "model" },
+	[EDIT_TYPE] = { "device_type", .fact = "type" },
+	[EDIT_CPU] = { "cpu", .fact = "cpu" },
+	[EDIT_MEMORY] = { "memory_bytes", .fact = "memory_bytes" },
 	[EDIT_YEAR] = { "year", N_("In service since") },
 	[EDIT_AGREEMENT] = { "agreement", N_("Agreement") },
 	[EDIT_SENSITIVITY] = { "sensitivity", N_("Sensitivity") },
 	[EDIT_DONOR] = { "donor", N_("Donor") },
-	[EDIT_DONOR_TYPE] = { "donor_type", N_("Type of donor") },
-	[EDIT_LOT] = { "lot", N_("Lot") },
+	[EDIT_DONOR_TYPE] = { "donor_type", .fact = "donor_type" },
+	[EDIT_LOT] = { "lot", .fact = "lot" },
 	[EDIT_DUE] = { "due", N_("Due back") },
 	[EDIT_DISKS] = { "disks", N_("Disks on arrival") },
 };
@@ -40,15 +42,15 @@ const char *edit_name(enum edit_field field)
 
 const char *edit_label(enum edit_field field)
 {
-	return _(field_row[field].label);
+	const char *fact = field_row[field].fact;
+	return _(fact ? device_fact_named(fact)->label : field_row[field].label);
 }
 
 const ProtobufCEnumDescriptor *edit_words(enum edit_field field)
 {
-	return field == EDIT_TYPE          ? &trac__device_type__descriptor
-	       : field == EDIT_SENSITIVITY ? &trac__sensitivity__descriptor
-	       : field == EDIT_DONOR_TYPE  ? &trac__donor_type__descriptor
-					   : NULL;
+	if (field_row[field].fact)
+		return device_fact_named(field_row[field].fact)->words;
+	return field == EDIT_SENSITIVITY ? &trac__sensitivity__descriptor : NULL;
 }
 
 const char *edit_disks_label(const char *value)
