@@ -291,6 +291,8 @@ static int write_expected(struct visit *v, const struct stock *r, struct fault *
 	};
 	struct deliveries all;
 	int rc = deliveries_find(&all, v->web->c->home, f);
+	if (rc == 0)
+		deliveries_add_shipments(&all, v->web->c->home);
 	void *at = json_object_iter(all.missing);
 	for (unsigned i = 0; at && table.count < LIST_PAGE; i++) {
 		device[table.count] = (char *)json_object_iter_key(at);
