@@ -186,7 +186,11 @@ static int verify_print(const struct context *c, const struct verified_certifica
 	fputs(ink(c->out, colour), c->out);
 	said_print(c->out, "", answer);
 	fprintf(c->out, "%s\n", ink(c->out, INK_PLAIN));
-	snprintf(donor, sizeof donor, _("%s, year %u"), safe(k->attest->donor), k->attest->year);
+	/* A list without a donor's number is signed with its length in place of the donor. */
+	const char *named = k->attest->donor;
+	const bool is_list = strcmp(named + strspn(named, "0123456789"), " devices") == 0;
+	snprintf(donor, sizeof donor, _("%s, year %u"), is_list ? _("not identified") : safe(named),
+		 k->attest->year);
 	said_print(c->out, _("Donor:       "), donor);
 	say_devices(c, k->donation);
 	if (k->is_of_other_version)

@@ -54,6 +54,14 @@ function doubts(a) {
 	return list.filter(Boolean).map(say).join(say(words.and));
 }
 
+/* A certificate without a donor's number is signed for its lot, or for its number of devices. */
+function subject(donor) {
+	const [, count] = donor.match(/^([0-9]+) devices$/) ?? [];
+	if (count)
+		return words.listed(count);
+	return donor.startsWith("lot ") ? [donor, donor] : words.donor(donor);
+}
+
 function proved(a) {
 	if (a.kind === "receipt")
 		return say(words.unchanged(day(a.made)));
@@ -64,7 +72,7 @@ function proved(a) {
 	const events = say(words.written(a.count.proved + a.count.orphan, names(a.authors))) +
 		(scanned && !isOther(a) ? say(words.and) + say(words.scanned) : "");
 	return a.kind === "bundle" ? events :
-		say(words.certified(day(a.made), a.donor, a.year)) + say(words.and) + events;
+		say(words.certified(day(a.made), subject(a.donor), a.year)) + say(words.and) + events;
 }
 
 function unproved(a) {

@@ -39,6 +39,14 @@ exits 0 grep "$LEAKED.*Devices received: 2.*1 device left without a recorded wip
 	"$WORK/answers"
 exits 0 grep "$CLEAN.*Devices received: 1.*reports no problem.*covers only the disks" "$WORK/answers"
 
+say "the length of a list is not presented as its donor"
+printf '%s\n' 5CG8123AA1 5CG8123AA2 >"$WORK/list"
+trac alpha proof --devices "$WORK/list" --year 2025 --out "$WORK/listed" --quiet
+listed=("$WORK"/listed/*.pdf)
+/usr/bin/python3 tests/net/browse.py "$BUILD/verify.html" "$VKEY" "${listed[0]}" >"$WORK/answers"
+exits 0 grep -i 'the PDF (2 devices, year 2025)' "$WORK/answers"
+says 'not identified, year 2025' trac nowhere verify "${listed[0]}" --authority "$VKEY"
+
 if [ "$kept" ]; then
 	cp "$WORK/proofs/proof-$LEAKED-2025".{pdf,bundle} "$kept"
 	sed "s|name=\"authority\" content=\"|&$VKEY|" "$BUILD/verify.html" >"$kept/verify.html"
