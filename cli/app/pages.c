@@ -6,6 +6,7 @@
 #include "daemon/pages/assets.h"
 
 #include "cli/app/page_camera.h"
+#include "cli/app/page_guide.h"
 #include "cli/app/page_inbox.h"
 #include "cli/app/page_photos.h"
 #include "cli/app/page_receipt.h"
@@ -57,7 +58,7 @@ static const struct web_page *const pages[] = {
 	pages_todo, pages_tray, pages_act, pages_look, pages_devices, pages_import, pages_lots,
 	pages_print, pages_region, pages_node, pages_privacy, pages_inbox, pages_frame, pages_own,
 	pages_camera, pages_photos, pages_tokens, pages_requests, pages_report,
-	pages_backup, pages_network, pages_directory, pages_receipt,
+	pages_backup, pages_network, pages_directory, pages_receipt, pages_guide,
 };
 
 const struct web_page *web_page_at(unsigned i)

@@ -348,9 +348,10 @@ static int show_help(struct visit *v, struct fault *f)
 			     _(topic[i].text));
 		ui_row_end(v);
 	}
+	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("clipboard-check")), "/guide", _("Read the guide"),
+		     _("The guide explains each task of a workshop, step by step."));
+	ui_row_end(v);
 	html(v, "</ul></div>\n");
-	ui_note(v, UI_PLAIN, "",
-		_("The full guide is installed on the workshop's computer: /usr/share/doc/tracd/doc/guide.md"));
 	frame_end(v);
 	return 0;
 }

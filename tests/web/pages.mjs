@@ -26,7 +26,7 @@ const log = join(mkdtempSync(join(tmpdir(), "trac-pages-")), "nwipe.log")
 writeFileSync(log, nwipeLog({ Z2APAGES1: " Erased " }))
 spawnSync(TRAC, ["--home", HOME_DIR, "import", log])
 
-const MENU = ["/tray", "/devices", "/import", "/import/decide", "/print", "/acts", "/backup", "/node", "/help", "/privacy", "/who"]
+const MENU = ["/tray", "/devices", "/import", "/import/decide", "/print", "/acts", "/backup", "/node", "/help", "/guide", "/privacy", "/who"]
 // Pages that no link leads to at the width of a desk, and states of pages.
 const MORE = ["/more", "/camera", "/inbox", "/stick", "/nowhere", "/devices?q=latitude", "/device/PAG5490XYZ",
 	"/device/PAG5490XYZ?act=received", "/device/PAG5490OK1", "/device/PAG5490OUT"]
