@@ -70,6 +70,37 @@ for (const [width, sign] of [[1366, "D"], [390, "T"]]) {
 		await click(button("comme le précédent"))
 		await recorded(name("MORE1"))
 	})
+	await task("a pallet of 40 laptops of five models", 20, async () => {
+		const models = ["EliteBook 840", "ProBook 450", "ThinkPad T480", "Latitude 5490", "ZBook 15"]
+		const type = async (field, text) => {
+			await click(at(`[name='a.${field}']`))
+			await page.keyboard.type(text)
+		}
+		await menu("Plateau")
+		await click(link("Recevoir…"))
+		await p.sees("Scannez les appareils")
+		for (const [n, model] of models.entries()) {
+			if (n) {
+				await click(button("Recevoir la suite"))
+				await p.sees("Scannez les appareils")
+			}
+			await put(...list("PAL", 10 + 8 * n, 18 + 8 * n))
+			if (!n) {
+				await type("person", `Mutuelle du Tarn ${sign}`)
+				await click(chip("entreprise"))
+				await click(chip("ordinateur portable"))
+			}
+			await type("model", model)
+			await at(".sentence").getByText(model).waitFor()
+			if (n === 1)
+				await p.look(`pallet-${width}`)
+			await click(button("Enregistrer"))
+			await button("Recevoir la suite").waitFor()
+		}
+		const { devices } = JSON.parse(execFileSync(TRAC, ["--home", HOME_DIR, "stock", "--json", "--donor", `Mutuelle du Tarn ${sign}`]))
+		for (const [n, serial] of list("PAL", 10, 50).entries())
+			check(devices.find(d => d.device === serial)?.model === models[n >> 3], `${serial} lacks its donor or its model`)
+	})
 	record(...list("DUE", 1, 5).map(one => ({ kind: "donation_announced", lot, donor_type: "company", count: 1,
 		device_type: "laptop", announced: `serial:${one}:HP` })))
 	await task("the same, announced by a list", 2, async () => {

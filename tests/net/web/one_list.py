@@ -146,7 +146,8 @@ def check_facts(shop):
                 d['grade'] or '', system or '', str(d['memory'])], row
         row = saved[d['serial']]
         assert (row['Arrived on'], row['Lot']) == (day(d['n']), d['lot']), row
-        assert row['Type'].startswith(d['type']) and d['donor'] in (row['Donor'], row["Donor's name"])
+        assert row['Type'].startswith(d['type'])
+        assert d['donor'] in (row['Donor'], row["Donor's name"])
     windows = {d['serial'] for d in DEVICES if d['system'] == 'Windows'}
     found = set(listed(shop.main('/devices?q=linux')))
     assert found and not found & windows
