@@ -107,7 +107,7 @@ static bool propose_words(struct context *c, const char *query)
 	if (words.found.n_value == 1)
 		propose(c, words.found.value[0]);
 	else if (words.found.n_value)
-		print_list(c, _("Devices whose maker, model, donor or lot matches this text: %s\n"),
+		print_list(c, _("Devices whose maker, model, system, donor or lot matches this text: %s\n"),
 			      &words.found);
 	return words.found.n_value > 0;
 }
@@ -229,9 +229,9 @@ static bool print_words(struct context *c, const char *text, bool above)
 	if (above)
 		fputc('\n', c->out);
 	if (!c->quiet)
-		fprintf(c->out, dngettext("trac", "%zu device matches by maker, model, donor or "
-						  "lot:\n",
-					  "%zu devices match by maker, model, donor or lot:\n",
+		fprintf(c->out, dngettext("trac", "%zu device matches by maker, model, system, "
+						  "donor or lot:\n",
+					  "%zu devices match by maker, model, system, donor or lot:\n",
 					  s.found.n_value), s.found.n_value);
 	print_values(c, &s.found);
 	if (s.found.more && !c->quiet)
@@ -440,7 +440,7 @@ const struct verb verb_search = {
 		     "Z and 2. If there are at most 20 matches, each is shown with its device. A "
 		     "similar\n"
 		     "identifier is only a suggestion, and is never treated as the same device.\n"
-		     "Devices whose maker, model, donor or lot matches TEXT are listed next, "
+		     "Devices whose maker, model, system, donor or lot matches TEXT are listed next, "
 		     "unless TEXT is one\n"
 		     "word with a digit and begins an identifier. That search uses only the events "
 		     "on this node.\n"
