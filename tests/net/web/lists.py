@@ -108,7 +108,8 @@ def check_stages(shop):
                 dict(device, kind='identified', model='ThinkPad T480', no_medium='yes'),
                 {'kind': 'donation_announced', 'donor_type': 'company', 'lot': 'L-7', 'count': 1,
                  'date': time.strftime('%F'), 'announced': 'serial:PF1LATER8:Lenovo'})
-    assert stages() == ['1', '26', '2', '0', '0', '4'], stages()
+    # The device that was lent and then sold counts once among the hand-overs.
+    assert stages() == ['1', '26', '2', '0', '0', '3'], stages()
     assert listed(shop.main('/devices?step=expected')) == ['PF1LATER8']
     assert not shop.act(device['serial'], 'tested', failed='keyboard')
     assert stages()[2:4] == ['1', '1'], stages()
