@@ -104,8 +104,6 @@ void form_write_details(struct visit *v, const struct act_form *f)
 	const char *replaced = fields_value(f->answers, ANSWER_REPLACES);
 	if (replaced)
 		form_hidden(v, ANSWER ANSWER_REPLACES, replaced);
-	if (k->id == ACTION_RECEIVED)
-		write_facts(v, f);
 	if (k->id == ACTION_RESERVED)
 		write_input(v,
 			    ui_text("<span>%s</span> <small>%s</small>", _("For whom?"),
@@ -113,6 +111,8 @@ void form_write_details(struct visit *v, const struct act_form *f)
 			    ANSWER_RESERVED_FOR, "autocomplete=\"off\" maxlength=\"100\"",
 			    answer(f, ANSWER_RESERVED_FOR, ""), true);
 	html(v, "<div class=\"even\">\n");
+	if (k->id == ACTION_RECEIVED)
+		write_facts(v, f);
 	if (k->takes_shelf)
 		write_input(v, ui_text("<span>%s</span>", _("Shelf")), ANSWER_SHELF,
 			    "autocomplete=\"off\" maxlength=\"30\"",
