@@ -54,6 +54,7 @@ done
 
 say "the recipient awaits the shipment, and then has the ready device"
 says 'Awaited <strong>1<' page /
+says 5CG4000DD4 page '/devices?step=expected'
 tell beta 5CG4000DD4 05 arrived
 settle
 says 'Awaited <strong>0<' page /

@@ -332,7 +332,8 @@ def read_table(rows):
 def laws_of_stages(observer, shop):
     """Each list equals the truth of its stories, so these numbers must equal the lists."""
     node, hub = observer.nodes[shop], observer.nodes['hub']
-    home, listed = read_stages(node), {step: observer.listed(shop, step)['found'] for step in STAGES}
+    home = read_stages(node)
+    listed = {step: observer.listed(shop, step)['found'] for step in STAGES}
     if not home:  # A new workshop has no stages yet.
         home = dict.fromkeys([*STAGES, 'expected', 'left'], 0)
     yield ('same number: the stages, on the home page and in the lists',
