@@ -60,7 +60,7 @@ async function change(day, ...given) {
 	await answer(...given)
 	await page.locator("[name='a.destination'][value=to_stock]").check()
 	await p.look(`disks-change-${count}`)
-	await a.record("disque changé")
+	await a.record(/disque changé.*ancien disque\s: en stock/)
 }
 
 async function fit(day, ...given) {

@@ -71,6 +71,8 @@ static void add_other_answers(const struct selection *a, const struct action_req
 		has_computer |= disk_count_applies(selection_device_type(s, &s->event));
 	if (q->action->id == ACTION_RECEIVED && has_computer && disks && isdigit(*disks))
 		fields_add(out, ANSWER_DISK_COUNT, disks, &ignored);
+	if (q->action->id == ACTION_DISK_CHANGED && *a->device->destination)
+		fields_add(out, ANSWER_OLD_DESTINATION, a->device->destination, &ignored);
 	if (q->action->id == ACTION_READY)
 		add_preparation(q->answers, out);
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
@@ -228,6 +230,9 @@ void action_describe_answer(const struct action *k, const char *field, const cha
 		write_format(out, "%s",
 			     strcmp(value, "new") != 0 ? _(", with a used part")
 						       : _(", with a new part"));
+	} else if (!strcmp(field, ANSWER_OLD_DESTINATION) && k->id == ACTION_DISK_CHANGED) {
+		write_format(out, "%s", _(", old disk: "));
+		form_append_value(form_answer_field(action_kind(k), field), value, french, out);
 	} else if (k->id == ACTION_SENT && !strcmp(field, "nature")) {
 		write_format(out, "%s",
 			     word_value(&trac__transfer_nature__descriptor, value)
