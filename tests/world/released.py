@@ -32,6 +32,8 @@ INTENDED = {
                                |upgraded\#1.body.medium.capacity_bytes:\ None\ ->.*)''',
     'the removal in a change of disks by a form has another id':
         r'(Form|Tray):\ change:\ medium_removed\#1.id:.*',
+    'the action of a change of disks states where the old disk went':
+        r'(Form|Tray):\ change:\ action\ 2:.*\ ->\ .*\ destination=to_stock\ .*',
     'a repair of the storage comes first, with the removal and the disk that went in': r'''
         (Form|Tray):\ repair\ of\ the\ storage:\ (order:.*|action\ 2:.*
             |(medium_removed\#1|repaired\#1.body.installed)\S+\ None\ ->.*
