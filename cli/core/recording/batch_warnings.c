@@ -22,6 +22,8 @@
 /* The JSON of a command lists at most this many warnings. */
 #define BATCH_WARNINGS_MAX 50000
 #define NEAREST_MAX 3
+/* Each check computes a history, so the time for one device grows with the square of its events. */
+#define CHECKED_EVENTS_MAX 500
 
 /* An event whose kind can have warnings. */
 struct subject {
@@ -305,8 +307,12 @@ static int judge_all(struct batch *b, struct subject *s, unsigned count, uint32_
 		}
 		return 0;
 	}
-	for (unsigned i = 0; rc == 0 && i < count; i++)
-		rc = judge(b, &s[i], first + s[i].position, f);
+	for (unsigned i = 0; rc == 0 && i < count; i++) {
+		const struct kind *k = b->queue->event[s[i].position].kind;
+		if (kind_movement(k) != MOVEMENT_WORK || warnings_concern(k)
+		    || !event_set_exceeds(&b->queue->events, s[i].device, CHECKED_EVENTS_MAX))
+			rc = judge(b, &s[i], first + s[i].position, f);
+	}
 	return rc;
 }
 

@@ -273,6 +273,16 @@ int event_set_collect(struct event_set *set, const char *identifier, uint32_t li
 	return s.has_failed ? refuse_memory(f) : 0;
 }
 
+bool event_set_exceeds(const struct event_set *s, const char *identifier, unsigned most)
+{
+	char value[TEXT_MAX + 1];
+	ident_query(identifier, value);
+	uint32_t key = hashtable_find(&s->by_key, hash_key(KEY_VALUE, value, strlen(value)));
+	for (unsigned count = 0; key != HASHTABLE_END && count < most; count++)
+		key = hashtable_next(&s->by_key, key);
+	return key != HASHTABLE_END;
+}
+
 int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
 		   struct fault *f)
 {

@@ -52,6 +52,8 @@ int event_set_collect(struct event_set *s, const char *identifier, uint32_t limi
 /* The same, and computes the history. */
 int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
 		   struct fault *f);
+/* Returns true if more than `most` events of the set mention the identifier. It opens none. */
+bool event_set_exceeds(const struct event_set *s, const char *identifier, unsigned most);
 
 /* The same for one event, its corrections, and the event that it corrects. */
 int event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
