@@ -146,8 +146,14 @@ static const struct life_line *cite_from_later(const struct life *l, const struc
 {
 	const Trac__Medium *m = d->opened ? event_medium(d->opened->event) : NULL;
 	const struct life_line *later = m ? life_line_of(l, d->opened) : NULL;
-	if (!later || medium_cites_entry(m) || !can_cite(d->opened, line->input)
-	    || strcmp(d->opened->author, line->input->author) != 0)
+	if (!later || !can_cite(d->opened, line->input))
+		return NULL;
+	/* The later event already calls it the original, and both events can say so. */
+	if (m->original && d->is_original) {
+		add_change(out, "medium.original", "yes");
+		return line;
+	}
+	if (medium_cites_entry(m) || strcmp(d->opened->author, line->input->author) != 0)
 		return NULL;
 	add_citation(out, line->input, 0);
 	return later;
