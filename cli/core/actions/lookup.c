@@ -114,7 +114,9 @@ static int take_loose(const struct part_life *p, struct form_known *known, struc
 	known->status.data = p->stay[p->stay_count - 1].data;
 	snprintf(known->place.disk_holder, sizeof known->place.disk_holder, "%s",
 		 p->stay[p->stay_count - 1].holder);
-	if (type && fields_add(&known->ident, "medium.type", type, f) < 0)
+	/* "other" stands for an unknown type, which the form of a wipe must ask for. */
+	if (type && p->medium_type != TRAC__MEDIUM_TYPE__MEDIUM_OTHER
+	    && fields_add(&known->ident, "medium.type", type, f) < 0)
 		return -1;
 	return fields_add(&known->ident, by_name ? "medium.wwn" : "medium.serial", p->said, f);
 }
