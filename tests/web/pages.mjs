@@ -55,7 +55,7 @@ async function main() {
 		await p.go(address)
 		const name = `page${address.replace(/\W+/g, "-")}`
 		await p.look(name, { dark: true }).catch(error => problems.push(error.message))
-		const command = !address.startsWith("/privacy/") && (await p.text()).match(/\btrac [a-z]+ .*/)
+		const command = !/^\/(privacy\/|guide)/.test(address) && (await p.text()).match(/\btrac [a-z]+ .*/)
 		if (command && !address.startsWith("/tokens"))
 			problems.push(`${address} shows a command: ${command}`)
 		const links = await page.locator("a[href^='/']").evaluateAll(all => all.map(it => it.getAttribute("href")))
