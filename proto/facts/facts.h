@@ -3,7 +3,9 @@
  *
  * To add a fact, add a row to the table in facts.c, and increment FOLD_ROWS. The fact is then in
  * trac stock, in the API and in the export of the application, and export templates can name it.
- * The row's `uses` also put it in the list, the search and the form of reception.
+ * The row's `uses` also put it in the list, the search and the form of reception. Names of options
+ * and columns of templates are public, so a row of STOCK_FILTERS or a cell in conf/data/export
+ * chooses them, and only names the fact.
  *
  * A value has one form for programs, and is "" if it is unknown. The module has no state.
  */
