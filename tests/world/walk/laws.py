@@ -9,7 +9,8 @@ from collections import Counter
 
 import exemptions
 from network import TIMEOUT_S, WITHOUT_PROXY, text
-from truth import DONOR_TYPES, LOOSE, PHONES, SHOPS, THINGS, cents, disk_type, month_of
+from truth import (DONOR_TYPES, HAND_OVERS, LOOSE, PHONES, SHOPS, THINGS, cents, disk_type,
+                   month_of)
 from user import AGREEMENT, LOT, YEAR, name_of, other_shop
 
 FLOWS = 'I01 I02 I03t I03 I03d I19 I03n I16 I21 I25 I30'.split()  # They say what happened when.
@@ -172,10 +173,14 @@ def laws_of_figures(said, right, ids, where):
 
 
 def first_changed_month(world, step, steps):
-    """A past month changes only through a correction, or a delivery error."""
+    """A past month changes only through a correction, or a delivery error. If a hand-over is
+    undone, a later delivery error cancels the one before it instead."""
+    errors = [step]
     if 'of' in step.answers:
         step = next(one for one in steps if name_of(one) == step.answers['of'])
-    if step.answers.get('reason') != 'delivery_error':
+        errors = [step] + [one for one in steps[steps.index(step):]
+                           if step.act in HAND_OVERS and one.thing == step.thing]
+    if all(one.answers.get('reason') != 'delivery_error' for one in errors):
         return month_of(step)
     earlier = [month_of(one.step) for cycle in world.things[step.thing].cycles
                for one in cycle.hand_overs if one.step.day <= step.day]
