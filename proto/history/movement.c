@@ -250,6 +250,8 @@ void movement_leave(struct fold *f, unsigned at, const struct entry *e)
 	const struct life_line *line = &l->line[at];
 	const bool departs = entry_is_departure(e);
 	f->parts->shelf.rack[f->number].dismantled |= entry_tag(e) == TRAC__EVENT__BODY_DISMANTLED;
+	if (entry_tag(e) == TRAC__EVENT__BODY_DISMANTLED)
+		l->in_repair = false;
 	if (!departs && entry_tag(e) != TRAC__EVENT__BODY_TRANSFER_SENT)
 		return;
 	f->parts->shelf.rack[f->number].away |= departs;
