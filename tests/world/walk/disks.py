@@ -32,6 +32,9 @@ KINDS = {'wiped': 'data_erased', 'disk_destroyed': 'medium_destroyed',
 def review(node, accepts_all, device=None, time=None):
     """Empties the review queue, which all walks share. An unexpected question is an error."""
     for item in node.trac('review')['items']:
+        if 'its event was taken back' in item['why']:  # An earlier step has undone this report.
+            node.trac('review', '--dismiss', str(item['number']), '--reason', 'other')
+            continue
         # The bench's clock is right, so the user confirms the order of the day's events.
         answers = re.findall(r'accept this item with (date=\S+)\.', item['why'])
         answers += [f'date={time}'] * ('came back on the day of this wipe' in item['why'])
@@ -39,6 +42,9 @@ def review(node, accepts_all, device=None, time=None):
         number, refusal = str(item['number']), item['why']
         if answers or accepts_all:
             refusal = entrances.run(node, 'review', '--accept', number, *answers).get('detail')
+        if refusal and 'Enter the true date' in refusal:  # The arrival has the wrong date.
+            refusal = entrances.run(node, 'review', '--accept', number, *answers,
+                                    f'date={time}').get('detail')
         if refusal:
             node.errors.append(f'{item["what"]} waits for review: {refusal}')
             node.trac('review', '--dismiss', number, '--reason', 'other')

@@ -64,7 +64,7 @@ def comparable(event):
 
 
 def without_citation(event):
-    """Once its device has left, a wipe or a destruction cites the disk beside stating its number."""
+    """Once its device has left, a wipe or a destruction cites the disk and states its number."""
     if event['kind'] == 'medium_removed' or 'medium.serial' not in event:
         return event
     return {name: value for name, value in event.items()

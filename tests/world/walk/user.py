@@ -442,7 +442,12 @@ class Story:
 
     def scan(self, node, step):
         serial = self.real(self.number_of(step))
-        said = node.command_text('scan', lines=f'{serial}\ndate={step.day}\nidentified' + '\n' * 9)
+        lines = [serial, f'date={step.day}', 'identified'] + [''] * 9
+        # A device whose arrival was withdrawn by mistake seems to be new.
+        if self.world().is_mistaken(step) and 'Its maker' in node.command_text(
+                'scan', lines=serial + '\n'):
+            lines.insert(1, self.world().things[step.thing].maker_at(step.shop) or '')
+        said = node.command_text('scan', lines='\n'.join(lines))
         node.errors += [said] * (f'{serial}, identified' not in said or 'recorded: 1 ' not in said)
 
     def confirm(self, node, step):
