@@ -378,7 +378,7 @@ static void write_choice(struct visit *v, const struct load *l)
 	html(v, "</details></div></section>\n");
 }
 
-/* The chosen action, its alternative, and the likely ones with a short name, in the order of work. */
+/* The chosen action, its alternative, and likely ones with a short name, in the order of work. */
 static void write_tabs(const struct load *l, struct buffer *out)
 {
 	const struct action *likely[LIKELY_MAX], *k;

@@ -29,8 +29,8 @@ enum subject {
 struct hub_lookup {
 	struct queries *queries;
 	struct call *call;
-	bool is_patient;         /* The client has nothing to show unless a hub answers. */
-	bool is_huge;            /* Hubs up to version 1.2.0 cannot send such an answer. */
+	bool is_patient; /* The client has nothing to show unless a hub answers. */
+	bool is_huge;    /* Hubs up to version 1.2.0 cannot send such an answer. */
 
 	enum subject subject;
 	struct values identifiers; /* These are all that may be sent to hubs. */

@@ -47,8 +47,8 @@ struct device_fact {
 	const ProtobufCEnumDescriptor *words;
 	/* Every kind except a text is computed as a number, which is 0 if it is unknown. */
 	uint64_t (*number)(const struct device_fact_source *s);
-	/* A text is read from the event that find() returns, because parts of it may be private and
-	 * are restored only then. text() accepts any event, and writes "" if that lacks the fact. */
+	/* A text is read from the event that find() returns, because its private parts are restored
+	 * only then. text() accepts any event, and writes "" if that lacks the fact. */
 	const struct life_input *(*find)(const struct device_fact_source *s);
 	void (*text)(const Trac__Event *e, char out[TEXT_MAX + 1]);
 	/* Optional. Returns another word by which a text is found, or NULL. */

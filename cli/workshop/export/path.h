@@ -28,7 +28,7 @@ enum path_form {
 
 struct path {
 	enum path_from from;
-	int which;                     /* identifier kind, enum path_device, rule, reuse_word, fact */
+	int which;                     /* identifier kind, path_device, rule, reuse_word, fact */
 	const struct kind *kind;       /* of the event; NULL: any */
 	bool envelope;                 /* the field is one that all kinds have */
 	char field[PATH_MAX_SIZE];     /* "medium.serial"; PATH_TEXT: the text */

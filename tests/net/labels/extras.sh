@@ -24,12 +24,15 @@ post() {
 	done
 	get "$1" -H "Origin: $site" "${fields[@]}"
 }
-receipt() { trac alpha receipt -q --donor $DONOR -o "$WORK/receipt.pdf" "$@" && pdftotext "$WORK/receipt.pdf" -; }
+receipt() {
+	trac alpha receipt -q --donor $DONOR -o "$WORK/receipt.pdf" && pdftotext "$WORK/receipt.pdf" -
+}
 delivery() { trac alpha delivery -q -o "$WORK/delivery.pdf" "$@" && pdftotext "$WORK/delivery.pdf" -; }
 
 say "a receipt keeps its line"
 trac alpha record -q received $DEVICE maker=HP donor_type=company donor=$DONOR device_type=screen
-refused 65 "one line" receipt --extras "$(printf 'x%.0s' {1..201})"
+refused 65 "one line" trac alpha receipt --donor $DONOR -o "$WORK/receipt.pdf" \
+	--extras "$(printf 'x%.0s' {1..201})"
 exits 0 post /receipt donor=$DONOR "extras=15 chargers, the bag of Kerbrat"
 says "without a serial number: 15 chargers, the bag of Kerbrat" receipt
 

@@ -4,6 +4,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -26,6 +27,8 @@ static void assert_read_back(const char *word)
 	assert_true(text_is_clean(inner.text, strlen(inner.text)));
 	/* NOLINTNEXTLINE(cert-env33-c) */
 	FILE *shell = popen(shell_command("bash -c %s", inner.text).text, "r");
+	if (!shell)
+		abort();
 	const size_t size = fread(read, 1, sizeof read, shell);
 	assert_int_equal(pclose(shell), 0);
 	assert_int_equal(size, strlen(word) + 2);
