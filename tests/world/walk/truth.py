@@ -85,6 +85,7 @@ class Disk:
         self.is_removed = self.is_with_donor = False
         self.shop = None  # This workshop has it on a shelf, under its own number.
         self.kept_at = None  # This workshop has it on a shelf, under the number of its device.
+        self.reported_on = None  # the day of its last imported report
         self.leaked_by = set()  # It has left these workshops with the data that it still holds.
 
     def is_overlooked(self):
@@ -621,12 +622,14 @@ class World:
             step, step.answers['result'], strength_of(step))
 
     def on_reset(self, step, thing):
-        self.disks[min(thing.inside)].erase(
-            step.answers['result'], PURGE if step.answers.get('encrypted') == 'yes' else CLEAR)
+        """A reset with only a date does not follow a report of that day, which stays the last."""
+        disk = self.disks[min(thing.inside)]
+        is_purge = step.answers.get('encrypted') == 'yes' and disk.reported_on != step.day
+        disk.erase(step.answers['result'], PURGE if is_purge else CLEAR)
 
     def on_imported(self, step, thing):
         for name, outcome in step.answers['log'].items():
-            self.disks[name].is_known = True
+            self.disks[name].is_known, self.disks[name].reported_on = True, step.day
             if outcome != 'skipped':
                 self.disks[name].erase_in_device(step, 'success' if outcome == 'good' else outcome,
                                                  CLEAR if thing.name in PHONES else VERIFIED)
