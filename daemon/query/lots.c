@@ -75,14 +75,17 @@ static bool names_take(struct names *n, char *name, const Trac__Event *e)
 	return true;
 }
 
-static void lots_take(struct listing *w, struct position at)
+static void lots_take(struct listing *w, struct catalog_walk *walk, struct position at)
 {
 	Trac__Event *e = event_stored(w->txn, at);
 	const bool is_promise = e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
-	if ((w->only_announcements && !is_promise)
-	    || (e && w->only_donors && event_donor(e)
-		&& index_is_withdrawn(ledger_index(w->queries->ledger), w->txn,
-				      w->queries->registry, at, e))) {
+	const bool is_withdrawn = e && w->only_donors && event_donor(e)
+				  && index_is_withdrawn(ledger_index(w->queries->ledger), w->txn,
+							w->queries->registry, at, e);
+	/* A page lists only the last entry of each donor, but an earlier one may still count. */
+	if (is_withdrawn)
+		memset(walk->chosen, true, sizeof walk->chosen);
+	if (is_withdrawn || (w->only_announcements && !is_promise)) {
 		unpack_free(e);
 		return;
 	}
@@ -129,7 +132,7 @@ static void add_announcements(struct listing *w, struct catalog_walk *walk)
 	w->only_announcements = true;
 	while (w->lots.count < LOTS_MAX && w->donors.count < LOTS_MAX && catalog_previous(walk, &at)
 	       && (at.log != from.log || at.index + ANNOUNCEMENTS_SPAN > from.index))
-		lots_take(w, at);
+		lots_take(w, walk, at);
 	walk->before = (struct position){ 0 };
 }
 
@@ -154,7 +157,7 @@ static struct position list_names(struct queries *self, struct listing *w,
 	     w->lots.count < lots && w->donors.count < donors
 	     && (!w->only_donors || read < DONOR_EVENTS_MAX) && catalog_previous(&walk, &at);
 	     read++)
-		lots_take(w, at);
+		lots_take(w, &walk, at);
 	for (unsigned i = 0; q->find_unannounced && i < w->lots.count; i++) {
 		Trac__Lot *lot = &w->lots.row[i];
 		struct alias code;
