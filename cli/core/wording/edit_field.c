@@ -18,21 +18,21 @@
 static const struct {
 	const char *name, *label, *fact;
 } field_row[EDIT_FIELDS] = {
-	[EDIT_IMEI] = { "imei", "IMEI" },
-	[EDIT_SERIAL] = { "serial", N_("Serial no.") },
-	[EDIT_BRAND] = { "brand", N_("Maker") },
+	[EDIT_IMEI] = { "imei", .label = "IMEI" },
+	[EDIT_SERIAL] = { "serial", .label = N_("Serial no.") },
+	[EDIT_BRAND] = { "brand", .label = N_("Maker") },
 	[EDIT_MODEL] = { "model", .fact = "model" },
 	[EDIT_TYPE] = { "device_type", .fact = "type" },
 	[EDIT_CPU] = { "cpu", .fact = "cpu" },
 	[EDIT_MEMORY] = { "memory_bytes", .fact = "memory_bytes" },
-	[EDIT_YEAR] = { "year", N_("In service since") },
-	[EDIT_AGREEMENT] = { "agreement", N_("Agreement") },
-	[EDIT_SENSITIVITY] = { "sensitivity", N_("Sensitivity") },
-	[EDIT_DONOR] = { "donor", N_("Donor") },
+	[EDIT_YEAR] = { "year", .label = N_("In service since") },
+	[EDIT_AGREEMENT] = { "agreement", .label = N_("Agreement") },
+	[EDIT_SENSITIVITY] = { "sensitivity", .label = N_("Sensitivity") },
+	[EDIT_DONOR] = { "donor", .label = N_("Donor") },
 	[EDIT_DONOR_TYPE] = { "donor_type", .fact = "donor_type" },
 	[EDIT_LOT] = { "lot", .fact = "lot" },
-	[EDIT_DUE] = { "due", N_("Due back") },
-	[EDIT_DISKS] = { "disks", N_("Disks on arrival") },
+	[EDIT_DUE] = { "due", .label = N_("Due back") },
+	[EDIT_DISKS] = { "disks", .label = N_("Disks on arrival") },
 };
 
 const char *edit_name(enum edit_field field)
