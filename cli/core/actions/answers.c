@@ -5,6 +5,7 @@
 
 #include "cli/core/actions/internal.h"
 #include "cli/core/output/text.h"
+#include "proto/facts/facts.h"
 
 /* Copies the answers for one device. Among several devices, each keeps the facts that are known of
  * it. The form offers a public body as a public, but the event has it as a type of recipient. */
@@ -60,6 +61,19 @@ static bool has_foreign_number(struct selection *a, struct form *s, const struct
 					    fields_value(answers, "asset_tag"), &a->notes);
 }
 
+/* Gives the facts that the form of reception asks for. */
+static int give_facts(struct form *s, const struct fields *answers, struct fault *f)
+{
+	for (const struct device_fact *fact = device_facts; fact->name; fact++) {
+		const char *value = fields_value(answers, fact->name);
+		if (!(fact->uses & FACT_IN_RECEPTION) || !value || !value[strspn(value, " ")])
+			continue;
+		if (fields_set(&s->given, fact->name, value, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
 static int fill_from_form(struct selection *a, struct form *s, const struct action_request *q,
 			  struct fault *f)
 {
@@ -70,7 +84,8 @@ static int fill_from_form(struct selection *a, struct form *s, const struct acti
 	action_event_id(s, q->id, 0, now.id);
 	if (commune && !*s->commune)
 		snprintf(s->commune, sizeof s->commune, "%s", commune);
-	if (plan_give_fields(s, q, f) < 0)
+	if (plan_give_fields(s, q, f) < 0
+	    || (q->action->id == ACTION_RECEIVED && give_facts(s, q->answers, f) < 0))
 		return -1;
 	bool is_good = action_choose(a, s, q->action)
 		       && answers_for(a, s, q->action, q->answers, &answers);

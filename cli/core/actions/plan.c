@@ -7,7 +7,6 @@
 
 #include "cli/core/actions/internal.h"
 #include "cli/core/output/text.h"
-#include "proto/facts/facts.h"
 
 /* --- the ids and further events of a statement --- */
 
@@ -96,19 +95,6 @@ static int plan_description(const struct form *s, const struct fields *stated, s
 
 /* --- the plan --- */
 
-/* Gives the facts that the form of reception asks for. A statement has them among its fields. */
-static int give_facts(struct form *s, const struct fields *answers, struct fault *f)
-{
-	for (const struct device_fact *fact = device_facts; fact->name; fact++) {
-		const char *value = fields_value(answers, fact->name);
-		if (!(fact->uses & FACT_IN_RECEPTION) || !value || !value[strspn(value, " ")])
-			continue;
-		if (fields_set(&s->given, fact->name, value, f) < 0)
-			return -1;
-	}
-	return 0;
-}
-
 int plan_give_fields(struct form *s, const struct action_request *q, struct fault *f)
 {
 	const struct action *k = q->action;
@@ -117,8 +103,6 @@ int plan_give_fields(struct form *s, const struct action_request *q, struct faul
 	char need[sizeof "n-7f3a9c21"] = "n-";
 	if (k->hands_over && months && *months
 	    && fields_set(&s->given, ANSWER_WARRANTY, months, f) < 0)
-		return -1;
-	if (k->id == ACTION_RECEIVED && !q->statement && give_facts(s, q->answers, f) < 0)
 		return -1;
 	if (k->hands_over && household_give_fields(s, q->answers, f) < 0)
 		return -1;
