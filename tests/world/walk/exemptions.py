@@ -29,6 +29,7 @@ ONE_MISTAKE = 'the walker corrects one mistake about a device before it makes th
 COPIES_MISTAKE = 'the step copies or corrects the wrong record, so it would need a correction too'
 PRIVATE_TERMS = 'only the workshop that served a household knows the terms of a replacement'
 OWN_TERMS = 'a replacement has recorded its own copy of the terms, which would need an edit too'
+CITED = 'later work cites the return for its disk without a number, and would need new answers'
 ORDER_OF_LOG = ('the order of recording decides between the events of one day, and between two'
                 ' wipes of one disk')
 
@@ -56,6 +57,9 @@ def objection_to_lateness(target, others):
     wipes = {'wiped', 'reset', 'imported'}
     if any(one.day == target.day or {one.act, target.act} <= wipes for one in others):
         return ORDER_OF_LOG
+    if target.act == 'returned' and any('?' in one.answers.get('medium.serial', '')
+                                        for one in others if one.day > target.day):
+        return CITED
     if 'amended' in target.answers or target.act == 'sent' or any(
             one.act in ('edited', 'renumbered', 'mistake') or 'typo' in one.answers
             for one in [target, *others]):
