@@ -23,7 +23,7 @@
  * Laws 5 and 6 cover up to three steps without citations, as old versions have recorded them. They
  * omit inventories of two disks without numbers, whose positions no answer can tell apart.
  */
-/* cost: heavy short unsanitized */
+/* cost: long short unsanitized */
 #include <limits.h>
 #include <setjmp.h>
 #include <stdarg.h>
