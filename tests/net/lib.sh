@@ -88,8 +88,8 @@ need_built() {
 	*/san) options=(SANITIZE=address) remedy="make sanitized" ;;
 	*/coverage) remedy="make coverage" ;;
 	esac
-	with_real_clock env -u MAKEFLAGS make -rqs BUILD="$BUILD" "${options[@]}" "${@/#/$BUILD/}" ||
-		fail "missing or outdated in $BUILD: $*. Run: $remedy"
+	with_real_clock env -u MAKEFLAGS make -rqs BUILD="$BUILD" "${options[@]}" \
+		"${@/#/$BUILD/}" || fail "missing or outdated in $BUILD: $*. Run: $remedy"
 }
 case $BUILD in */san | */coverage) need_built bin/{tracd,tracd-net,tracd-http,trac,trac-all} ;; esac
 
