@@ -11,7 +11,7 @@ areas=$(grep -v '^#' $table | cut -f 1)
 # The only scripts below tests/net that are not tests
 helpers='^tests/net/(lib|api_lib)\.sh$'
 network_cost='^(light|heavy|waiting|long)( quick| short)?( sanitized)?( split)?$'
-program_cost='^/\* cost: (light|heavy|waiting)( short)?( unsanitized)? \*/$'
+program_cost='^/\* cost: (light|heavy|waiting|long)( short)?( unsanitized)? \*/$'
 
 # header KEY TEST: prints the value of that line, if it is unique and in the opening comment
 header() {
