@@ -114,12 +114,14 @@ for path, name, value in [
         ("/indicators", "publish", work), ("/events", "after", "c1"), ("/events", "wait", "-1")]:
     other = {"member": "alpha"} if path == "/indicators" else {}
     assert api.get(path, 400, **other, **{name: value})["field"] == name, api.raw
-for path, other in ("/devices", {}), ("/indicators", {"id": "I01", "member": "alpha"}):
+# Only the rows are compared, because an answer also has the second in which it was computed.
+for path, rows, other in [("/devices", "devices", {}),
+                          ("/indicators", "figures", {"id": "I01", "member": "alpha"})]:
     for short, first, last in [({"year": "2001"}, "2001-01-01", "2001-12-31"),
                                ({"month": "2001-02"}, "2001-02", "28/02/2001")]:
-        assert api.get(path, **other, **short) != api.get(path, **other)
-        assert api.get(path, **other, **short) \
-            == api.get(path, **other, **{"from": first, "to": last})
+        found = api.get(path, **other, **short)[rows]
+        assert found != api.get(path, **other)[rows]
+        assert found == api.get(path, **other, **{"from": first, "to": last})[rows], api.raw
     assert api.get(path, 400, **other, year="2001", month="2001-02")["field"] == "year", api.raw
 for name in "year", "month", "to", "region", "department", "origin", "destination", "member":
     assert api.get("/indicators", 400, id="I01", **{name: "99"})["field"] == name, api.raw
