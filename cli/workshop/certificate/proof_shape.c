@@ -44,7 +44,8 @@
 static void put_logo(const struct buffer *pdf, const struct picture *logo, struct buffer *out)
 {
 	const size_t size = (size_t)logo->width * logo->height * 3;
-	const uint8_t *at = size ? memmem(pdf->data, pdf->used, logo->rgb, size) : NULL;
+	const uint8_t *at = size && pdf->used ? memmem(pdf->data, pdf->used, logo->rgb, size)
+					      : NULL;
 	if (at)
 		write_format(out, "%% logo %u %u %zu\n", logo->width, logo->height,
 			     (size_t)(at - pdf->data));
