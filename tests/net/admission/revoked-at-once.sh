@@ -2,7 +2,7 @@
 # A process keeps the member log that it has verified. A revocation still takes effect at once in
 # the application, a connection to the API, a stream and the dialogue, which all began before it.
 # area: admission
-# cost: light sanitized
+# cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
