@@ -25,6 +25,7 @@ define laid
 	$(call put,755,$(PREFIX)/libexec/tracd,$(HELPERS))
 	$(call put,644,$(PREFIX)/share/locale/fr/LC_MESSAGES,$(FRENCH))
 	$(call put,644,$(PREFIX)/share/doc/tracd,README.md LICENSE)
+	$(call put,644,$(PREFIX)/share/doc/tracd/tests,tests/README.md)
 	$(foreach d,$(MANUAL), \
 		$(call put,644,$(PREFIX)/share/doc/tracd/$(d),$(wildcard $(d)/*.*)) &&) :
 	$(call put,644,$(PREFIX)/share/doc/tracd/examples,conf/tracd.conf.sample doc/dashboard.sql \
@@ -62,7 +63,7 @@ uninstall:
 	$(laid)
 	-rmdir --ignore-fail-on-non-empty \
 		$(addprefix "$(DESTDIR)"$(PREFIX)/,libexec/tracd share/tracd/export share/tracd \
-			$(addprefix share/doc/tracd/,$(MANUAL) examples) share/doc/tracd)
+			$(addprefix share/doc/tracd/,$(MANUAL) examples tests) share/doc/tracd)
 
 # The time of the commit, so that apt takes packages of a newer commit for newer. Those of a version
 # that the changelog calls UNRELEASED sort below its release.

@@ -1,7 +1,7 @@
 """Lists all tests of the tree in the current directory, with their areas.
 
 A test describes itself in the lines "cost:", "releases:" and "seeds:" of its opening comment, which
-doc/HACKING.md explains. Its areas follow from its path and from tests/areas.tsv.
+tests/README.md explains. Its areas follow from its path and from tests/areas.tsv.
 """
 import re
 import subprocess

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the modules that doc/HACKING.md lists, on their includes and on their symbols.
+"""Checks the modules that doc/source.md lists, on their includes and on their symbols.
 
 - A directory refers only to directories below it in that list.
 - Of a module, others include only NAME/NAME.h, and use only the symbols that it declares. Libraries
@@ -43,7 +43,7 @@ def read(path):
         return file.read()
 
 
-PURPOSE = dict(re.findall(r'^((?:cli|daemon|store|proto)[a-z_/]*)/ +(.*)', read('doc/HACKING.md'),
+PURPOSE = dict(re.findall(r'^((?:cli|daemon|store|proto)[a-z_/]*)/ +(.*)', read('doc/source.md'),
                           re.M))
 RANK = {directory: i for i, directory in enumerate(PURPOSE)}
 FILES = sorted(path for top in ('cli', 'daemon', 'store', 'proto')
@@ -127,5 +127,5 @@ def check_symbols(owners, uses):
 if __name__ == '__main__':
     unlisted = sorted({dirname(path) for path in FILES} - set(RANK))
     if unlisted:
-        sys.exit(f'doc/HACKING.md does not list {", ".join(unlisted)}')
+        sys.exit(f'doc/source.md does not list {", ".join(unlisted)}')
     sys.exit('\n'.join([*check_includes(), *check_symbols(*read_symbols(sys.argv[1]))]) or 0)
