@@ -31,7 +31,7 @@
 #   make screenshots    replace the pictures and the sample certificate in doc/
 #   make french man vocabulary indicators   update the generated texts
 
-# Layers are static libraries linked in the order of doc/HACKING.md; .may_include
+# Layers are static libraries linked in the order of doc/source.md; .may_include
 # files say which headers a folder may include, and check-source enforces them.
 
 BUILD ?= build
