@@ -1,4 +1,4 @@
-# The benchmarks. doc/speed.md describes them.
+# The benchmarks. tests/bench/README.md describes them.
 BENCH = $(BUILD)/bench
 BENCH_COMMON = $(call obj,tests/bench/events.c tests/bench/measure.c)
 BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_log peer_pg tables year)

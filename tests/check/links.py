@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Checks that every relative link and anchor in the two READMEs and in doc/ resolves.
+"""Checks that every relative link and anchor in the READMEs and in doc/ resolves.
 
 usage: links.py [ROOT]    ROOT is the source tree, or the directory of the installed manual
 """
@@ -65,7 +65,7 @@ def check_link(page: Path, link: str) -> str | None:
 
 def main() -> int:
     root = Path(sys.argv[1] if len(sys.argv) > 1 else ".")
-    pages = [*root.glob("README.md"), *root.glob("tests/README.md"),
+    pages = [*root.glob("README.md"), *root.glob("tests/README.md"), *root.glob("tests/bench/*.md"),
              *sorted(root.glob("doc/**/*.md"))]
     if not pages:
         sys.exit(f"links.py: no pages found in {root}")
