@@ -119,8 +119,8 @@ static void fill_households(const struct filling *k, const char *rest)
 		return;
 	}
 	write_format(k->out, "%s", e->stays
-		     ? "rien pour les nouvelles remises&nbsp;: les hubs reçoivent des totaux par mois, sans "
-		       "appareil."
+		     ? "rien dans les événements des nouvelles remises. Les hubs et l'autorité reçoivent des "
+		       "totaux mensuels, qui ne sont pas anonymes (voir plus bas)."
 		     : "<strong>tous ces champs, à côté du numéro de l'appareil</strong>, tant que les hubs et "
 		       "l'autorité ne sont pas tous à jour.");
 	if (e->readable > 0)

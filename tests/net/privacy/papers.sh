@@ -29,8 +29,10 @@ paper=register
 says '73282932000074'
 says 'opérateur, transporteur'
 says '<td>effacement</td>'
-says 'totaux par mois, sans appareil'
+says 'Ces totaux ne sont pas anonymes'
 paper=agreement
+says 'ne pas chercher à en déduire la situation'
+says 'peuvent en déduire votre situation'
 says '<td>Authority</td>'
 says 'Notice pour les salariés'
 trac alpha privacy nonsense 2>"$WORK/out" && fail "there is no such paper"
