@@ -245,7 +245,8 @@ int hdparm_read(struct span bytes, struct report *out, struct fault *f)
 
 /* --- nvme list -o json, and lsblk -J --- */
 
-/* From 2.11 on, the disks are controllers of the subsystems of a host. */
+/* From 2.11 on, the disks are controllers of the subsystems of a host. With multipath, a subsystem
+ * is one disk, which each path of its namespaces describes. */
 static int take_nvme(struct report *out, json_t *j, struct fault *f)
 {
 	const json_t *list = tree_at(j, tree_at(j, "Subsystems") ? "Subsystems" : "Controllers");
@@ -258,6 +259,9 @@ static int take_nvme(struct report *out, json_t *j, struct fault *f)
 	tree_take(&disk, j, disk_rows);
 	if (list)
 		return 0;
+	if (!disk.serial[0])
+		tree_take(&disk, json_array_get(tree_at(json_array_get(spaces, 0), "Paths"), 0),
+			  disk_rows);
 	if (!disk.serial[0])
 		found_name(&disk, tree_text(j, "DevicePath"));
 	for (size_t i = 0; (one = json_array_get(spaces, i)); i++)

@@ -165,6 +165,8 @@ static const char *advice_for(struct span bytes)
 		  FAULT_WORDS("the text output of smartctl cannot be imported. Run it with -j") },
 		{ "\n    description: ", "\n    product: ", no_lshw },
 		{ "\n  *-core", "\n       description: ", no_lshw },
+		{ "<node id=\"", " class=\"system\"",
+		  FAULT_WORDS("the XML output of lshw cannot be imported. Run lshw -json as root") },
 		{ "CrystalDiskInfo ", "Serial Number : ",
 		  FAULT_WORDS("the output of CrystalDiskInfo cannot be imported. Run smartctl -j "
 			      "-x for each disk") },

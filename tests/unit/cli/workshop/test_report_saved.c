@@ -142,6 +142,15 @@ static void test_disk_lists(void **state)
 	assert_string_equal(found.disk[0].serial, "22TLST03");
 	assert_int_equal(found.disk[0].capacity_bytes, 1500);
 	report_clear(&found);
+	/* With multipath, two paths lead to one disk. */
+	found = found_by(REPORT_NVME_LIST, "{\"Devices\": [{\"Subsystems\": ["
+		"{\"Namespaces\": [{\"PhysicalSize\": 1000, \"Paths\": ["
+		"{\"SerialNumber\": \"22TLST04\", \"ModelNumber\": \"WD Blue SN570\"}, "
+		"{\"SerialNumber\": \"22TLST04\", \"ModelNumber\": \"WD Blue SN570\"}]}]}]}]}");
+	assert_int_equal(found.disk_count, 1);
+	assert_string_equal(found.disk[0].serial, "22TLST04");
+	assert_int_equal(found.disk[0].capacity_bytes, 1000);
+	report_clear(&found);
 }
 
 /* PowerShell writes UTF-16 with ">". */
@@ -169,6 +178,8 @@ static void test_text_of_other_forms(void **state)
 	(void)state;
 	refused(REPORT_OTHER_TEXT, "pc-1\n    description: Notebook\n    product: 20HM\n",
 		"lshw -json");
+	refused(REPORT_OTHER_TEXT, "<?xml version=\"1.0\"?>\n<list>\n"
+		"<node id=\"pc\" claimed=\"true\" class=\"system\"></node></list>\n", "lshw -json");
 	refused(REPORT_OTHER_TEXT, "smartctl 7.3\n=== START OF INFORMATION SECTION ===\n", "-j");
 	refused(REPORT_OTHER_TEXT, "NAME   TYPE MODEL SERIAL\nsda    disk X     S1\n", "lsblk -J");
 	refused(REPORT_OTHER_TEXT, "\"Nom de l'h\x93te\",\"Fabricant du syst\x8ame\",\"Type du syst\x8ame\"\r\n",
