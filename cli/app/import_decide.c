@@ -117,7 +117,7 @@ static void write_questions(struct visit *v, json_t *item, bool again, bool firs
 	if (json_is_true(json_object_get(item, "may_be_other")))
 		html(v, "<button data-records name=\"other\" value=\"1\">%s</button>\n",
 			_("It is another device"));
-	if (number_in(item, "line") && !is_row)
+	if (number_in(item, "line") && !is_row && is_asked(item, "device"))
 		html(v, "<button data-records name=\"alone\" value=\"1\">%s</button>\n",
 			_("Device unknown: record only the disk"));
 	html(v, "</div>\n</form>\n");

@@ -13,6 +13,8 @@
 #define SAVED_DATES "dates"
 /* The key is a hash of a field and of a cell in a workshop's register; the value is its meaning. */
 #define SAVED_MEANING "meaning"
+/* The key is a hash of a wiping tool's remark; the value is the id of the wipe that answers it. */
+#define SAVED_REMARK "remark"
 /* The key is a hash of the titles of a register; the value has hashes of its rows. */
 #define SAVED_REGISTER "register"
 /* The key is empty; the value is the number of labels on a sheet and the next free one: "24 5". */

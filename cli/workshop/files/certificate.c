@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "cli/core/output/csv.h"
+#include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/header.h"
 #include "cli/workshop/files/tree.h"
@@ -267,16 +268,70 @@ static void blancco_check_extent(struct report_wipe *e, const json_t *j,
 		certificate_doubt(e, FAULT_WORDS("fewer bytes were erased than the disk has"), NULL);
 }
 
-/* log: the first entry of the report's document log. */
-static int blancco_erasure(struct report *out, json_t *j, const struct report_disk *disk,
-			   const json_t *log, struct fault *f)
+/* Returns the text of an entry on one line. The texts of a repeated entry are joined. */
+static const char *blancco_message(const json_t *j, const char *path, struct buffer *out)
+{
+	json_t *entry = tree_at(j, path);
+	const size_t count = json_is_array(entry) ? json_array_size(entry) : 1;
+	out->used = 0;
+	for (size_t i = 0; i < count; i++) {
+		const char *at = json_string_value(json_is_array(entry) ? json_array_get(entry, i)
+									: entry);
+		for (bool is_new_word = true; at && *at; at++) {
+			const bool is_space = (unsigned char)*at <= ' ';
+			if (!is_space && is_new_word && out->used)
+				write_u8(out, ' ');
+			if (!is_space)
+				write_u8(out, (uint8_t)*at);
+			is_new_word = is_space;
+		}
+	}
+	return text_end(out);
+}
+
+/* An exception may only inform, as the one that Blancco adds for every SSD, or may mean that data
+ * remain. Its text is therefore kept for a person to judge. */
+static void blancco_keep_remark(struct report_wipe *e, const char *text)
+{
+	size_t size = strlen(text);
+	hash_bytes(text, size, &e->remark_hash);
+	e->is_remark_open = true;
+	if (size > REMARK_SIZE - sizeof "...")
+		size = REMARK_SIZE - sizeof "...";
+	while (size && ((unsigned char)text[size] & 0xc0) == 0x80)
+		size--;
+	snprintf(e->remark, sizeof e->remark, "%.*s%s", (int)size, text, text[size] ? "..." : "");
+}
+
+static void blancco_judge(struct report_wipe *e, const json_t *j, const struct report_disk *disk)
 {
 	static const struct { const char *path, *why; } doubts[] = {
 		{ "failed_sectors", FAULT_WORDS("sectors that were not erased:") },
 		{ "total_errors", FAULT_WORDS("errors:") },
-		{ "exception_message", FAULT_WORDS("the certificate says") },
 		{ "failure_message", FAULT_WORDS("the certificate says") },
 	};
+	struct buffer exception = { .max = SIZE_MAX }, other = { .max = SIZE_MAX };
+	const char *remark = blancco_message(j, "exception_message", &exception);
+	const bool has_remark = *remark && strcmp(remark, "0") != 0;
+	const char *state = tree_text(j, "state");
+	if (has_remark && (!strcasecmp(state, "Successful with exceptions")
+			   || !strcasecmp(state, "Erased with exceptions")))
+		state = "Successful";
+	certificate_judge(e, disk, state, tree_text(j, "erasure_standard_name"),
+			  tree_number(j, "firmware_rounds"));
+	for (size_t i = 0; i < sizeof doubts / sizeof *doubts; i++)
+		certificate_doubt(e, doubts[i].why, blancco_message(j, doubts[i].path, &other));
+	blancco_check_extent(e, j, disk);
+	if (has_remark && e->result == TRAC__OUTCOME__SUCCESS)
+		blancco_keep_remark(e, remark);
+	buffer_clear(&exception);
+	buffer_clear(&other);
+}
+
+/* log: the first entry of the report's document log. */
+static int blancco_erasure(struct report *out, json_t *j, const struct report_disk *disk,
+			   const json_t *log, struct fault *f)
+{
 	const char *end = tree_text(j, "end_time");
 	unsigned hours, minutes, seconds;
 	const char *product = tree_text(log, "author.product_name");
@@ -286,11 +341,7 @@ static int blancco_erasure(struct report *out, json_t *j, const struct report_di
 	if (!e)
 		return -1;
 	snprintf(e->version, sizeof e->version, "%.30s", tree_text(log, "author.product_version"));
-	certificate_judge(e, disk, tree_text(j, "state"), tree_text(j, "erasure_standard_name"),
-			  tree_number(j, "firmware_rounds"));
-	for (size_t i = 0; i < sizeof doubts / sizeof *doubts; i++)
-		certificate_doubt(e, doubts[i].why, tree_text(j, doubts[i].path));
-	blancco_check_extent(e, j, disk);
+	blancco_judge(e, j, disk);
 	e->passes = (uint32_t)(tree_number(j, "total_erasure_rounds") % 100);
 	if (sscanf(tree_text(j, "elapsed_time"), "%4u:%2u:%2u", &hours, &minutes, &seconds) == 3)
 		e->duration_seconds = hours * 3600 + minutes * 60 + seconds;

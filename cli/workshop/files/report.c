@@ -56,6 +56,12 @@ bool wipe_found_blank(const struct report_wipe *e)
 	return !e->is_erasure && e->result == TRAC__OUTCOME__SUCCESS;
 }
 
+void wipe_decide_remark(struct report_wipe *e, Trac__Outcome result)
+{
+	e->result = result;
+	e->is_remark_open = false;
+}
+
 bool report_has_run(const struct report *report, unsigned disk)
 {
 	for (unsigned k = 0; k < report->wipe_count; k++) {

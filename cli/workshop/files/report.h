@@ -47,6 +47,8 @@ enum report_format {
 };
 
 #define FOUND_TEXT (TEXT_MAX + 1)
+/* A remark of this size fits into a message together with its question. */
+#define REMARK_SIZE 260
 
 /* A time as the tool wrote it; many tools write local time without a zone. */
 struct found_time {
@@ -122,6 +124,9 @@ struct report_wipe {
 	struct hash run;               /* of the lines of its run; a log may hold several */
 	char doubt[100];               /* why it does not count as a success; "" if it does */
 	char said[FOUND_TEXT];         /* behind that, in the words of the tool; "" if none */
+	char remark[REMARK_SIZE];      /* of the tool about a success, perhaps cut; "" if none */
+	struct hash remark_hash;       /* of the whole remark */
+	bool is_remark_open;           /* the success counts only once a person has judged it */
 };
 
 struct report {
@@ -195,6 +200,8 @@ void report_clear(struct report *f);
 const struct report_disk *wiped_disk(const struct report *f, const struct report_wipe *e);
 /* True if the run only read the disk and found it blank. That is neither a wipe nor a failure. */
 bool wipe_found_blank(const struct report_wipe *e);
+/* Sets the result that a person has chosen for a wipe with a remark. */
+void wipe_decide_remark(struct report_wipe *e, Trac__Outcome result);
 /* True if the report has a wipe or a failure of the disk with that index. */
 bool report_has_run(const struct report *report, unsigned disk);
 /* True if a disk of the report has a serial number or a WWN. */

@@ -5,6 +5,7 @@
 
 #include "cli/core/output/messages.h"
 #include "cli/workshop/import/evidence.h"
+#include "cli/workshop/import/remarks.h"
 
 /* What another erasure with the same serial says about this one. */
 enum other_reading { READING_FREE, READING_TOLD, READING_CLASH };
@@ -176,6 +177,18 @@ static int replace_provisional(struct import *i, struct import_file *file, const
 	return 0;
 }
 
+/* This question comes last, so that its answer hides no other doubt. If the disk is the host's own,
+ * the item keeps that as its likely device. */
+static int check_remark(struct import_file *file, const struct host *h, const struct report_wipe *e,
+			const struct whose *whose, struct fault *f)
+{
+	if (!e->is_remark_open)
+		return 0;
+	if (host_is(h, &whose->device))
+		snprintf(file->likely, sizeof file->likely, "%s", fields_device(&whose->device));
+	return fault_set(f, FAULT_INPUT, remark_question, e->remark);
+}
+
 /* Records the final event of a run, and closes its item. -1 with the client open: *f is the
  * question to a person. */
 static int erasure_send(struct import *i, struct import_file *file, const struct host *h,
@@ -196,6 +209,7 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 			|| date_field(i, &e->ended, file, &l, f) < 0
 			|| (!whose.is_recorded && wipe_check_date(i, &l, f) < 0)
 			|| (!whose.is_recorded && wipe_order_check(i, file, e, &l, f) < 0)
+			|| check_remark(file, h, e, &whose, f) < 0
 			|| attach_proofs(i, file, e, &l, f) < 0))
 		rc = -1;
 	if (rc == 0 && !whose.is_told)
@@ -220,14 +234,16 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 
 /* Has the erasure wait: "erasure of S21H... (SAMSUNG ...): partial: ...". The file tells the first
  * reason. */
-static int erasure_wait(struct import *i, struct import_file *file, const struct report_wipe *e,
-			struct fault *f)
+int erasure_wait(struct import *i, struct import_file *file, const struct report_wipe *e,
+		 struct fault *f)
 {
 	const struct report_disk *disk = wiped_disk(&file->found, e);
 	struct fault what, first = file->waiting ? file->fault : *f;
 	file->fault = *f;
 	if (e->by_hand)
 		fault_copy(&what, FAULT_INPUT, e->method);
+	else if (e->is_remark_open)
+		remark_describe(e, f, &what);
 	else
 		erasure_doubt(e, &what);
 	if (e->result == TRAC__OUTCOME__FAILURE)
@@ -243,12 +259,31 @@ static int erasure_wait(struct import *i, struct import_file *file, const struct
 	return 0;
 }
 
+/* A person may have accepted the wipe when its remark was not a question yet. */
+static int reopen_guessed(struct import *i, const struct import_file *file,
+			  const struct report_wipe *e, struct fault *f)
+{
+	struct waiting_item *item = import_waits(i, file, e->line);
+	struct wipe_ids ids;
+	if (!*e->remark || !item || item->state != ITEM_ACCEPTED)
+		return 0;
+	if (wipe_ids_ask(i, wiped_disk(&file->found, e), e, &ids, f) < 0)
+		return -1;
+	if (ids.is_recorded[WIPE_GUESSED] && !ids.is_recorded[WIPE_FINAL]) {
+		waiting_became(item, NULL);
+		item->state = ITEM_WAITS;
+	}
+	return 0;
+}
+
 /* refused: why the disks of the report could not be recorded, or NULL. The run then waits. */
 static int erasure_record(struct import *i, struct import_file *file, const struct host *h,
 			  const struct report_wipe *e, const struct fault *refused, struct fault *f)
 {
 	const struct waiting_item *before = import_waits(i, file, e->line);
 	struct fault later;
+	if (reopen_guessed(i, file, e, f) < 0)
+		return -1;
 	/* already decided by a person */
 	if (before && before->state != ITEM_WAITS) {
 		if (file->state == FILE_UNREAD)
@@ -280,6 +315,8 @@ int erasures_record(struct import *i, struct import_file *file, struct fault *f)
 {
 	const bool is_log = file->found.is_wipe_log;
 	struct host h;
+	if (remarks_apply_answers(i, &file->found, f) < 0)
+		return -1;
 	int rc = host_open(i, &file->found.device, &h, f);
 	if (rc == 0 && is_log)
 		rc = evidence_record_disks(i, file, &h, f);

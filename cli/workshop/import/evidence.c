@@ -79,11 +79,15 @@ static int retract(struct import *i, const uint8_t id[EVENT_ID_SIZE],
 	hash_bytes(id, EVENT_ID_SIZE, &h);
 	int rc = fields_say(&l, f, "kind", "corrected", "target", target, "reason",
 			    "incorrect_data", "replacement", by, NULL);
+	/* An answer that is given again after an undo needs a new retraction. */
+	const bool repeats_undone = i->repeats_undone;
+	i->repeats_undone = true;
 	if (rc == 0
 	    && (add_date(clock_now_ms(), &l, f) < 0
 		|| import_id(i, "corrected", &h, 1, &timeless, own, f) < 0
 		|| import_add(i, &l, own, f) < 0))
 		rc = -1;
+	i->repeats_undone = repeats_undone;
 	fields_clear(&l);
 	return rc;
 }
@@ -334,6 +338,15 @@ static int list_wiped_nameless(const struct import *i, const struct report *repo
 	return 0;
 }
 
+static bool has_open_remark(const struct report *report, unsigned disk_index)
+{
+	for (unsigned k = 0; k < report->wipe_count; k++) {
+		if (report->wipe[k].disk == disk_index && report->wipe[k].is_remark_open)
+			return true;
+	}
+	return false;
+}
+
 /* Returns 1 if the user has stated that the host wiped its own disk in that run, 0 if not, or -1.
  * The option --own-disks does not apply to a disk that the events place elsewhere. */
 static int is_stated_own(const struct import *i, const struct report *report, const struct host *h,
@@ -350,11 +363,13 @@ static int is_stated_own(const struct import *i, const struct report *report, co
 	const bool is_inside = asked.count == 1 && host_is(h, &asked.identity);
 	const bool is_unplaced = !asked.count && !asked.is_loose && !asked.is_recorded;
 	fields_clear(&asked.identity);
-	return rc < 0 ? -1 : !asked.clash && (is_inside || (i->own_disks && is_unplaced));
+	const bool is_assumed = i->own_disks || has_open_remark(report, disk_index);
+	return rc < 0 ? -1 : !asked.clash && (is_inside || (is_assumed && is_unplaced));
 }
 
 /* Lists the built-in disks that the report shows in the host. The event of a run places its disk.
- * Listing that disk too decides whose it is, which is only right if the report leaves no doubt. */
+ * Listing that disk too decides whose it is, which is only right if the report leaves no doubt.
+ * A run with an open remark has no event, and its device must not count as erased without it. */
 static int list_built_in(struct import *i, const struct import_file *file, const struct host *h,
 			 bool is_dated, struct report *listed, struct fault *f)
 {
@@ -367,9 +382,10 @@ static int list_built_in(struct import *i, const struct import_file *file, const
 		const bool is_volume = report->is_wipe_log && storage_is_volume(disk->model);
 		if (is_volume || disk->is_excluded || !may_be_in_host(i, file, h, disk))
 			continue;
+		const bool may_list = is_certain || has_open_remark(report, k);
 		int is_listed = !report->is_wipe_log || !report_has_run(report, k)
-				|| (is_certain && disk_is_own(report, disk));
-		if (!is_listed && is_certain)
+				|| (may_list && disk_is_own(report, disk));
+		if (!is_listed && may_list)
 			is_listed = is_stated_own(i, report, h, k, f);
 		if (is_listed < 0 || (is_listed && !report_add_disk(listed, disk, f)))
 			return -1;

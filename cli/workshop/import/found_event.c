@@ -6,6 +6,7 @@
 
 #include "cli/core/output/clock.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/provenance/provenance.h"
 #include "cli/workshop/import/machine_import.h"
 #include "proto/input/input.h"
 
@@ -103,12 +104,17 @@ void files_id_add(const char *member, const char *what, const struct hash *hash,
 		made_id_add_timeless(id, &h);
 }
 
+bool import_repeats_undone(const struct import *i)
+{
+	return i->repeats_undone || (i->option.again && i->path);
+}
+
 /* The id of an undone event cannot be used again. Its successor is derived from it, so that a
  * further import records nothing twice. The first bytes are the time. */
 static int skip_undone(struct import *i, uint8_t id[EVENT_ID_SIZE], bool *is_recorded,
 		       struct fault *f)
 {
-	const bool records_again = i->option.again && i->path;
+	const bool records_again = import_repeats_undone(i);
 	uint8_t next[EVENT_ID_SIZE];
 	char key[2 * EVENT_ID_SIZE + 1];
 	struct hash h;
@@ -159,20 +165,58 @@ int import_id(const struct import *i, const char *what, const struct hash *hash,
 	return import_id_ask(i, &made, id, f) < 0 ? -1 : 0;
 }
 
+int wipe_read_result(struct import *i, const uint8_t id[EVENT_ID_SIZE], Trac__Outcome *out,
+		     struct fault *f)
+{
+	char hex[2 * EVENT_ID_SIZE + 1], reference[REFERENCE_MAX];
+	struct view v = { 0 };
+	*out = TRAC__OUTCOME__OUTCOME_UNSPECIFIED;
+	hex_write(hex, id, EVENT_ID_SIZE);
+	const int found = given_id_find(&i->batch, hex, reference, f);
+	if (found <= 0)
+		return found;
+	const int rc = known_look(&i->batch.client, reference, &v, f);
+	const struct life_line *line = rc == 0 ? known_entry(&v, reference) : NULL;
+	if (line && line_stands(line)
+	    && line->input->event->body_case == TRAC__EVENT__BODY_DATA_ERASED)
+		*out = line->input->event->data_erased->result;
+	view_clear(&v);
+	return rc;
+}
+
+/* A guessed result that a person has since undone or edited is the final event of its run. */
+static int check_guess(struct import *i, struct wipe_ids *ids, struct fault *f)
+{
+	Trac__Outcome result;
+	if (wipe_read_result(i, ids->id[WIPE_GUESSED], &result, f) < 0)
+		return -1;
+	if (result == TRAC__OUTCOME__PARTIAL)
+		return 0;
+	if (!ids->is_recorded[WIPE_FINAL])
+		memcpy(ids->id[WIPE_FINAL], ids->id[WIPE_GUESSED], EVENT_ID_SIZE);
+	ids->is_recorded[WIPE_FINAL] = true;
+	ids->is_recorded[WIPE_GUESSED] = false;
+	return 0;
+}
+
 int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
 		 const struct report_wipe *e, struct wipe_ids *out, struct fault *f)
 {
-	static const char *const purpose[WIPE_IDS] = {
-		"data_erased", "host failure", "disk failure", "undated host failure",
-		"undated disk failure",
+	const char *const purpose[WIPE_IDS] = {
+		*e->remark ? "judged remark" : "data_erased", "host failure", "disk failure",
+		"undated host failure", "undated disk failure", "data_erased",
 	};
+	const unsigned count = *e->remark ? WIPE_IDS : WIPE_GUESSED;
 	struct made_id made[WIPE_IDS] = { 0 };
 	char what[FOUND_TEXT + 16];
-	for (unsigned k = 0; k < WIPE_IDS; k++) {
+	*out = (struct wipe_ids){ 0 };
+	for (unsigned k = 0; k < count; k++) {
 		snprintf(what, sizeof what, "%s %s", purpose[k], disk->name);
 		files_id_add(i->batch.id_name, what, &e->run, 1, &e->ended, &made[k]);
 	}
-	return import_ids_ask(i, made, WIPE_IDS, out->id, out->is_recorded, f);
+	if (import_ids_ask(i, made, count, out->id, out->is_recorded, f) < 0)
+		return -1;
+	return out->is_recorded[WIPE_GUESSED] ? check_guess((struct import *)i, out, f) : 0;
 }
 
 /* A number as text; "" for 0. */
@@ -303,6 +347,8 @@ void erasure_doubt(const struct report_wipe *e, struct fault *out)
 {
 	if (e->result == TRAC__OUTCOME__SUCCESS)
 		fault_set(out, FAULT_INPUT, "success");
+	else if (e->remark[0])
+		fault_set(out, FAULT_INPUT, "the report has the remark \"%s\"", e->remark);
 	else if (e->said[0])
 		fault_set(out, FAULT_INPUT, "%s \"%s\"", e->doubt, e->said);
 	else

@@ -32,6 +32,7 @@
 #include "cli/workshop/import/eui.h"
 #include "cli/workshop/import/evidence.h"
 #include "cli/workshop/import/machine_import.h"
+#include "cli/workshop/import/remarks.h"
 #include "cli/workshop/import/review.h"
 #include "proto/base/array.h"
 #include "proto/base/shell.h"
@@ -653,8 +654,11 @@ static int look_at(struct import *i, struct import_file *file, unsigned *unsure,
 	if (!file->good && file->format != REPORT_JSON_LINES)
 		file->state = FILE_WAITS;
 	for (unsigned k = 0; !file->fault.text[0] && k < file->found.wipe_count; k++) {
-		const struct report_disk *disk = wiped_disk(&file->found, &file->found.wipe[k]);
+		const struct report_wipe *e = &file->found.wipe[k];
+		const struct report_disk *disk = wiped_disk(&file->found, e);
 		bool several;
+		if (e->is_remark_open && !remark_has_answer(i, e))
+			fault_set(&file->fault, FAULT_INPUT, remark_question, e->remark);
 		*unsure += shared_check(i, disk, &file->fault) == 0
 			&& !disk_is_own(&file->found, disk)
 			&& device_is_named(&file->found.device)

@@ -177,6 +177,16 @@ int import_send(struct import *i, struct import_file *file, const struct fields 
 	return 0;
 }
 
+const char *import_name_run(const struct batch *b, unsigned index, char out[RANGE_SIZE])
+{
+	const struct batch_run *run = &b->result.run[index];
+	char first[REFERENCE_MAX];
+	snprintf(out, RANGE_SIZE, "%s-%llu",
+		 member_reference(b->member, b->epoch, run->first, first),
+		 (unsigned long long)(run->first + run->count - 1));
+	return out;
+}
+
 struct waiting_item *import_waits(struct import *i, const struct import_file *file, unsigned line)
 {
 	struct waiting_item *one = waiting_find(&i->review, &file->hash, line);

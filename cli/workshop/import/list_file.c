@@ -99,15 +99,10 @@ static void set_result(struct import *i, json_t *result)
 /* Other events may have been recorded in between. */
 static void suggest_undo(const struct batch *b)
 {
-	char first[REFERENCE_MAX], range[2 * REFERENCE_MAX];
-	for (unsigned k = b->result.runs; b->result.runs <= 5 && k-- > 0;) {
-		const struct batch_run *run = &b->result.run[k];
-		snprintf(range, sizeof range, "%s-%llu",
-			 member_reference(b->member, b->epoch, run->first, first),
-			 (unsigned long long)(run->first + run->count - 1));
+	char range[RANGE_SIZE];
+	for (unsigned k = b->result.runs; b->result.runs <= 5 && k-- > 0;)
 		observer_explain(_("To undo this import: %s\n"),
-				 shell_command("trac undo %s", range).text);
-	}
+				 shell_command("trac undo %s", import_name_run(b, k, range)).text);
 }
 
 static int apply(struct import *i, const char *path, struct list_plan *plan, struct fault *f)

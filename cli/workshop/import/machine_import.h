@@ -8,6 +8,7 @@
  *	found_event.c      what was found, as the fields of events and in the words of people
  *	machines_record.c  records machines, many at once, unless they may be known
  *	erasures_record.c  records the erasures of logs
+ *	remarks.h          successes with a remark, which a person judges
  *	evidence.h         what is recorded before any question
  */
 #ifndef TRAC_IMPORT_MACHINE_IMPORT_H
@@ -44,6 +45,7 @@ struct import {
 	bool dry;                   /* --dry-run: records nothing */
 	bool own_disks;             /* disks of an erasure log belong to its machine */
 	bool is_own_answer;         /* a person has just placed a wiped disk in that machine */
+	bool repeats_undone;        /* undone events are recorded again, as with --again */
 	char commune[COMMUNE_SIZE + 1];
 	uint64_t rows;              /* number of rows from CSV and JSON lines */
 	unsigned taken_up;          /* recorded of files that waited for an inventory */
@@ -57,9 +59,12 @@ struct import {
 /* --- the events of one run of a wiping tool --- */
 
 /* The final event, and the provisional failures for the machine that the report names and for the
- * disk's holder. A provisional failure has the report's date or else the time of the import. */
+ * disk's holder. A provisional failure has the report's date or else the time of the import.
+ * WIPE_GUESSED is the partial wipe that versions up to 1.5.0 recorded for a success with a remark.
+ * The final event replaces it like a provisional failure. */
 enum wipe_event {
-	WIPE_FINAL, WIPE_HOST, WIPE_DISK, WIPE_HOST_UNDATED, WIPE_DISK_UNDATED, WIPE_IDS
+	WIPE_FINAL, WIPE_HOST, WIPE_DISK, WIPE_HOST_UNDATED, WIPE_DISK_UNDATED, WIPE_GUESSED,
+	WIPE_IDS
 };
 
 struct wipe_ids {
@@ -149,6 +154,11 @@ int import_id_ask(const struct import *i, const struct made_id *made, uint8_t id
 /* The same for an erasure, from the log lines of its run: they do not change when the log grows. */
 int wipe_ids_ask(const struct import *i, const struct report_disk *disk,
 		 const struct report_wipe *e, struct wipe_ids *out, struct fault *f);
+/* Sets the result of this node's wipe with that id, or 0 if it is unknown, undone or replaced. */
+int wipe_read_result(struct import *i, const uint8_t id[EVENT_ID_SIZE], Trac__Outcome *out,
+		     struct fault *f);
+/* Returns true if this import records the events again that a person has undone. */
+bool import_repeats_undone(const struct import *i);
 /* Adds "serial" and "maker", or another identifier. */
 int device_fields(const struct found_device *d, struct fields *l, struct fault *f);
 /* Adds the fields of an identified event, without date and device. */
@@ -203,6 +213,9 @@ void import_told(struct import_file *file, bool is_new);
 /* What it has recorded: [{"first": "alpha/12", "count": 3}]; null: too many events of others lie
  * between. */
 json_t *import_entries(const struct import *i);
+/* Names one of these runs of events as trac undo accepts it, such as "alpha/12-14". */
+#define RANGE_SIZE (REFERENCE_MAX + 24)
+const char *import_name_run(const struct batch *b, unsigned index, char out[RANGE_SIZE]);
 /* Records all machines; what leaves a doubt waits. */
 struct progress;
 int machines_record(struct import *i, struct progress *p, struct fault *f);
@@ -211,6 +224,9 @@ int machines_record(struct import *i, struct progress *p, struct fault *f);
 int plugged_wait(struct import *i, struct fault *f);
 /* Records the erasures of an nwipe log; what leaves a doubt waits. */
 int erasures_record(struct import *i, struct import_file *file, struct fault *f);
+/* Adds a wipe of the file to the review list, or updates its item. *f is the reason. */
+int erasure_wait(struct import *i, struct import_file *file, const struct report_wipe *e,
+		 struct fault *f);
 /* Records what nobody could assign, or has it wait. */
 int import_rest(struct import *i, struct import_file *file, struct fault *f);
 

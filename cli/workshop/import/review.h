@@ -63,6 +63,8 @@ struct acceptance {
 	bool is_named;                     /* its questions stand below its name */
 	bool is_left;                      /* the person does not know enough yet: it waits on */
 	bool is_other;                     /* its serial is that of another device: serial=none */
+	bool answers_remark;               /* the person judges the remark of the wipe */
+	unsigned alike;                    /* other items that this answer has settled */
 	char event[REFERENCE_MAX];         /* by accept_send(): what the item became */
 	unsigned last;                     /* by review_others(): the last item before them */
 };
@@ -82,6 +84,8 @@ void accept_without_holder(struct acceptance *a);
 bool answer_is_none(const char *answer);
 /* Asks whether the row is of another device than the one with its serial. */
 int review_ask_other(struct acceptance *a, struct fault *f);
+/* Asks whether the wipe counts despite its remark, and adds the answer as its result. */
+int review_ask_remark(struct acceptance *a, struct fault *f);
 /* Asks for what neither the file nor the command says: which disk, which device, when. */
 int review_ask(struct acceptance *a, struct fault *f);
 /* Keeps the day that was answered of an item that is recorded now, for the next one. */

@@ -17,7 +17,9 @@
 #include "cli/workshop/import/eui.h"
 #include "cli/workshop/import/evidence.h"
 #include "cli/workshop/import/machine_import.h"
+#include "cli/workshop/import/remarks.h"
 #include "cli/workshop/import/review.h"
+#include "proto/base/shell.h"
 #include "proto/device/device.h"
 #include "proto/event/check.h"
 
@@ -230,6 +232,46 @@ static int check_wipe(const struct acceptance *a, struct fault *f)
 	return 0;
 }
 
+/* The item may not show the question: it is older, or the answer was undone in the meantime. */
+static int refuse_open_remark(struct acceptance *a, struct fault *f)
+{
+	fault_take(f, FAULT_INPUT, a->item->why, a->item->why_parts);
+	snprintf(a->file.likely, sizeof a->file.likely, "%s",
+		 a->item->likely ? a->item->likely : "");
+	if (erasure_wait(a->i, &a->file, a->wipe, f) < 0 || waiting_save(&a->i->review, f) < 0)
+		return -1;
+	return fault_set(f, FAULT_INPUT,
+			 "the report has the remark \"%s\". Specify result=success if it only "
+			 "informs, or result=partial if data may remain",
+			 a->wipe->remark);
+}
+
+/* Sets the result of a wipe with a remark. An item that asks the question needs a new answer. */
+static int decide_remark(struct acceptance *a, struct fault *f)
+{
+	struct report *found = &a->file.found;
+	if (!a->wipe || !a->wipe->is_remark_open)
+		return 0;
+	if (a->item->state != ITEM_WAITS && !fields_value(&a->said, "result"))
+		return review_decided(a->item, f);
+	if (!fields_value(&a->said, "result")) {
+		if (!remark_is_asked(a->item) && remarks_apply_answers(a->i, found, f) < 0)
+			return -1;
+		if (!a->wipe->is_remark_open)
+			return 0;
+		if (!observer_can_ask())
+			return refuse_open_remark(a, f);
+		if (review_ask_remark(a, f) < 0)
+			return -1;
+	}
+	const int result = word_value(&trac__outcome__descriptor, fields_value(&a->said, "result"));
+	if (result <= 0)
+		return refuse_open_remark(a, f);
+	wipe_decide_remark(&found->wipe[a->wipe - found->wipe], (Trac__Outcome)result);
+	a->answers_remark = true;
+	return 0;
+}
+
 void accept_without_holder(struct acceptance *a)
 {
 	fields_clear(&a->asked.identity);
@@ -378,7 +420,11 @@ static int send_wipe(struct acceptance *a, const struct fields *l, struct fault 
 	const int rc = disk_holder_ask(a->i, a->disk, a->wipe, &reported, f);
 	struct wipe_ids *ids = &reported.ids;
 	fields_clear(&reported.identity);
+	/* The event that this one replaces would cause a warning about a repeated action. */
+	a->i->batch.options.reports_warnings &= !ids->is_recorded[WIPE_GUESSED];
 	if (rc < 0 || accept_send(a, l, ids->id[WIPE_FINAL], f) < 0)
+		return -1;
+	if (a->answers_remark && remark_save_answer(a->i, a->wipe, ids->id[WIPE_FINAL], f) < 0)
 		return -1;
 	if (holder_is_in_doubt(a, &reported))
 		ids->is_recorded[WIPE_DISK] = ids->is_recorded[WIPE_DISK_UNDATED] = false;
@@ -481,15 +527,18 @@ static int record_row(struct acceptance *a, struct fault *f)
 	return rc;
 }
 
-/* If only the order of two wipes was open, a built-in disk is in the laptop that wiped it. */
+/* If only the order of two wipes or a remark was open, a built-in disk is in the machine that wiped
+ * it. */
 static int take_host(struct acceptance *a, struct fault *f)
 {
 	struct fault why;
 	fault_take(&why, FAULT_INPUT, a->item->why, a->item->why_parts);
-	if (!a->wipe || fields_device(&a->said) || !fault_is(&why, wipe_order_unknown)
-	    || !disk_is_own(&a->file.found, a->disk))
+	if (!a->wipe || fields_device(&a->said))
 		return 0;
-	return device_fields(&a->file.found.device, &a->said, f);
+	if ((fault_is(&why, wipe_order_unknown) && disk_is_own(&a->file.found, a->disk))
+	    || (fault_is(&why, remark_question) && a->item->likely))
+		return device_fields(&a->file.found.device, &a->said, f);
+	return 0;
 }
 
 /* Reads the file of the item, and asks for what it cannot say. */
@@ -508,8 +557,9 @@ static int open_file(struct acceptance *a, const char *date, struct fault *f)
 		review_take_machine(a);
 	if (!is_dated && found_check_age(a->wipe ? &a->wipe->ended : &a->file.found.time, f) < 0)
 		return -1;
-	if (check_wipe(a, f) < 0 || (!has_own_date(a) && say_date(a, date, f) < 0)
-	    || take_host(a, f) < 0 || review_ask(a, f) < 0)
+	if (decide_remark(a, f) < 0 || check_wipe(a, f) < 0
+	    || (!has_own_date(a) && say_date(a, date, f) < 0) || take_host(a, f) < 0
+	    || review_ask(a, f) < 0)
 		return -1;
 	return take_type(a, f);
 }
@@ -528,6 +578,16 @@ static int record_other_disks(struct acceptance *a, struct fault *f)
 	a->i->is_own_answer = false;
 	a->i->option.date = NULL;
 	return rc;
+}
+
+/* Applies the answer about a remark to the other wipes of the report, and to the other items. */
+static int answer_alike(struct acceptance *a, bool was_undone, struct fault *f)
+{
+	const int settled = remark_record_waiting(a->i, a->wipe, was_undone, f);
+	if (settled < 0)
+		return -1;
+	a->alike = (unsigned)settled;
+	return remarks_apply_answers(a->i, &a->file.found, f);
 }
 
 /* Records the item. If its own date is rejected, tries again with date, which may be NULL. */
@@ -587,9 +647,12 @@ static int accept_one(struct acceptance *a, struct waiting_item *item,
 	if (rc < 0)
 		return -1;
 	const unsigned number = item->number;
+	const bool was_undone = waiting_is_back(item);
 	struct waiting *r = &a->i->review;
 	rc = review_others(a, f);
 	waiting_became(waiting_number(r, number), a->event);
+	if (rc == 0 && a->answers_remark)
+		rc = answer_alike(a, was_undone, f);
 	/* The answer may be the first event about the machine that the report names. */
 	if (rc == 0 && a->wipe && a->file.found.is_wipe_log)
 		rc = record_other_disks(a, f);
@@ -601,6 +664,24 @@ static int accept_one(struct acceptance *a, struct waiting_item *item,
 		rc = waiting_files_record(a->i, &a->file.found, f);
 	a->item = waiting_number(r, number);                    /* the list may have moved */
 	return waiting_save(r, f) < 0 ? -1 : rc;
+}
+
+static void explain_answer(const struct acceptance *a)
+{
+	const struct batch *b = &a->i->batch;
+	char n[NUMBER_TEXT], range[RANGE_SIZE];
+	const bool is_range = b->result.runs == 1 && b->result.recorded > 1;
+	const char *events = is_range ? import_name_run(b, 0, range) : a->event;
+	if (a->alike)
+		observer_explain(_("Other wipes with this remark that are now recorded: %s\n"),
+				 number_text(a->alike, a->i->c->french, n));
+	observer_explain("%s\n",
+			 a->wipe->result == TRAC__OUTCOME__SUCCESS
+				 ? _("Wipes with this remark now count as successful. To withdraw "
+				     "this answer, run:")
+				 : _("Wipes with this remark now count as failed. To withdraw this "
+				     "answer, run:"));
+	observer_suggest(shell_command("trac undo %s", events).text);
 }
 
 static void accept_tell(const struct acceptance *a)
@@ -616,6 +697,8 @@ static void accept_tell(const struct acceptance *a)
 		    ? review_words(item->what, item->what_parts, what) : item->file));
 	if (a->wipe && device)
 		observer_explain(_("  in the device %s\n"), safe(device));
+	if (a->answers_remark)
+		explain_answer(a);
 	if (a->i->taken_up)
 		observer_explain(_("some wipes imported earlier could not be recorded, because "
 				      "their devices were unknown. Those devices are now "

@@ -9,10 +9,12 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/import/evidence.h"
 #include "cli/workshop/import/machine_import.h"
+#include "cli/workshop/import/remarks.h"
 #include "cli/workshop/import/review.h"
 #include "proto/event/kind.h"
 #include "proto/ident/fold.h"
 #include "proto/input/input.h"
+#include "proto/input/value.h"
 
 const char *review_form(const struct waiting_item *i)
 {
@@ -60,6 +62,8 @@ const char *review_likely(const struct waiting_item *i)
 {
 	struct fault why;
 	fault_take(&why, FAULT_INPUT, i->why, i->why_parts);
+	if (remark_is_asked(i))
+		return "";
 	return i->state != ITEM_WAITS || !i->line || i->row ? "" : i->likely ? "own"
 		: fault_is(&why, wiped_elsewhere) || fault_is(&why, wiped_elsewhere_0_3) ? "none"
 		: "";
@@ -104,6 +108,29 @@ static void offer_time(json_t *all, const struct fault *why)
 	}
 }
 
+static const struct form_step remark_step = {
+	"wipe", "result", N_("Does the disk count as erased?"),
+	.help = N_("Look up the remark in the manual of the wiping tool. Your answer applies to all "
+		   "wipe reports with the same remark, also to those that you import later."),
+};
+
+/* The result, and its label in English and in French, as review_questions() returns a choice. */
+#define REMARK_CHOICES 2
+static const char *const remark_choice[REMARK_CHOICES][3] = {
+	{ "success", "Yes, this remark only informs", "Oui, cette remarque est une simple information" },
+	{ "partial", "No, data may remain", "Non, il peut rester des données" },
+};
+
+static void offer_remark_choices(json_t *all)
+{
+	json_t *choices = json_array();
+	for (unsigned k = 0; k < REMARK_CHOICES; k++)
+		json_array_append_new(choices, json_pack("[s, s, s]", remark_choice[k][0],
+							 remark_choice[k][1], remark_choice[k][2]));
+	form_add(all, remark_step.field, &remark_step, NULL);
+	json_object_set_new(json_array_get(all, json_array_size(all) - 1), "choices", choices);
+}
+
 json_t *review_questions(const struct waiting_item *i, const json_t *row)
 {
 	const char *form = i->state == ITEM_WAITS ? review_form(i) : NULL;
@@ -112,6 +139,10 @@ json_t *review_questions(const struct waiting_item *i, const json_t *row)
 	struct fault why;
 	json_t *all = json_array();
 	if (!form)
+		return all;
+	if (remark_is_asked(i))
+		offer_remark_choices(all);
+	if (remark_is_only_question(i))
 		return all;
 	fault_take(&why, FAULT_INPUT, i->why, i->why_parts);
 	if ((row || i->line) && review_refused(&why, review_kind(i), refused)
@@ -151,6 +182,33 @@ static struct question question_of(const struct acceptance *a, const struct form
 	return (struct question){
 		.ask = line, .help = _(s->help), .item = a->item->number,
 	};
+}
+
+/* --- whether a remark matters --- */
+
+int review_ask_remark(struct acceptance *a, struct fault *f)
+{
+	char above[2 * FAULT_TEXT_MAX], line[300], answer[ANSWER_MAX];
+	struct question q = question_of(a, &remark_step, _("Enter: not known yet"), line);
+	int used = snprintf(above, sizeof above,
+			    _("The report states a success, with this remark:\n  %s\n"
+			      "Your answer applies to all reports with this remark.\n"),
+			    safe(a->wipe->remark));
+	for (unsigned k = 0; k < REMARK_CHOICES && (size_t)used < sizeof above; k++)
+		used += snprintf(above + used, sizeof above - used, "%u %s\n", k + 1,
+				 remark_choice[k][1 + a->i->c->french]);
+	q.above = above;
+	name_item(a);
+	while (observer_ask(&q, answer, f) == 0) {
+		bool is_erased = !strcmp(answer, "1");
+		if (!*answer || answer_is_unknown(answer))
+			return leave(a, f);
+		if (is_erased || !strcmp(answer, "2") || value_yes("", answer, &is_erased, f) == 0)
+			return fields_add(&a->said, "result", remark_choice[!is_erased][0], f);
+		fault_set(f, FAULT_INPUT, "answer with a number from 1 to %d", REMARK_CHOICES);
+		observer_refuse_answer(f);
+	}
+	return -1;
 }
 
 /* --- which disk --- */
@@ -459,7 +517,7 @@ int review_ask(struct acceptance *a, struct fault *f)
 		    && fields_add(&a->said, implied[k][0], implied[k][1], f) < 0)
 			return -1;
 	}
-	if (!observer_can_ask())
+	if (!observer_can_ask() || remark_is_only_question(a->item))
 		return accept_look(a, f);
 	if (is_certificate) {
 		name_item(a);

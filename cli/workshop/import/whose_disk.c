@@ -51,7 +51,7 @@ static bool has_id(const Trac__Event *e, const uint8_t id[EVENT_ID_SIZE])
 
 static bool is_provisional(const struct wipe_ids *ids, const Trac__Event *e)
 {
-	for (unsigned k = WIPE_FINAL + 1; k < WIPE_IDS; k++) {
+	for (unsigned k = WIPE_FINAL + 1; k < WIPE_GUESSED; k++) {
 		if (ids->is_recorded[k] && has_id(e, ids->id[k]))
 			return true;
 	}
@@ -136,9 +136,11 @@ static void ask_wipe(const struct import *i, const struct view *v, const struct 
 		const Trac__Event *event = line->input->event;
 		const bool is_mine = !strcmp(line->input->author, i->batch.member);
 		const bool is_final = is_mine && has_id(event, out->ids.id[WIPE_FINAL]);
-		const bool is_interim = is_mine && is_provisional(&out->ids, event);
+		const bool is_guessed = out->ids.is_recorded[WIPE_GUESSED]
+					&& has_id(event, out->ids.id[WIPE_GUESSED]);
+		const bool is_interim = is_mine && (is_guessed || is_provisional(&out->ids, event));
 		const bool is_wipe = !is_interim && is_wipe_of(event, disk)
-				     && (line_stands(line) || !i->option.again || !i->path);
+				     && (line_stands(line) || !import_repeats_undone(i));
 		/* from another file this workshop recorded it under another id */
 		const bool is_copy = is_mine && is_wipe && !is_final && ms == event->time_ms
 			&& event->data_erased->result == e->result;

@@ -95,7 +95,7 @@ static void test_doubtful_states(void **state)
 		{ REPORT("A", "S3YJTSTBB1", "SATA", STATE("Successful") ENTRY("total_errors", "1")),
 		  TRAC__OUTCOME__PARTIAL },
 		{ REPORT("A", "S3YJTSTBB1", "SATA", STATE("Successful")
-			 ENTRY("exception_message", "Remapped sectors not erased")),
+			 ENTRY("failure_message", "A") ENTRY("failure_message", "B")),
 		  TRAC__OUTCOME__PARTIAL },
 		{ TARGET("", ENTRY("type", "disk") ENTRY("capacity", "256060514304")),
 		  TRAC__OUTCOME__SUCCESS },
@@ -116,6 +116,41 @@ static void test_doubtful_states(void **state)
 	assert_int_equal(found.wipe->result, TRAC__OUTCOME__SUCCESS);
 	report_clear(&found);
 	refused(REPORT_BLANCCO, "<root><report><blancco_data/></report></root>", "contains no wipe");
+}
+
+#define EXCEPTION(text) ENTRY("exception_message", text)
+#define TEN(text) text text text text text text text text text text
+
+static struct report_wipe read_wipe(const char *text)
+{
+	struct report found = found_by(REPORT_BLANCCO, text);
+	const struct report_wipe wipe = *found.wipe;
+	report_clear(&found);
+	return wipe;
+}
+#define WIPE(entries) read_wipe(REPORT("A", "S3YJTSTBB1", "SATA", entries))
+
+/* A remark is a question only if nothing else speaks against the success. */
+static void test_remarks(void **state)
+{
+	(void)state;
+	const struct report_wipe one = WIPE(STATE("Successful") EXCEPTION("Is SSD. No DCO."));
+	assert_true(one.is_remark_open);
+	assert_string_equal(one.remark, "Is SSD. No DCO.");
+	const struct report_wipe two = WIPE(STATE("Erased with exceptions") EXCEPTION(" Is\n SSD.")
+						    EXCEPTION("No DCO."));
+	assert_true(two.is_remark_open && hash_equal(&one.remark_hash, &two.remark_hash));
+	assert_false(WIPE(STATE("Successful") EXCEPTION("")).is_remark_open);
+	assert_false(WIPE(STATE("Failed") EXCEPTION("Is SSD.")).is_remark_open);
+	const struct report_wipe bad = WIPE(STATE("Successful") EXCEPTION("Is SSD.")
+						    ENTRY("failed_sectors", "8"));
+	assert_true(!bad.is_remark_open && bad.result == TRAC__OUTCOME__PARTIAL);
+
+	/* Long remarks that differ only after the cut need two answers. */
+	const struct report_wipe a = WIPE(STATE("Successful") EXCEPTION("x" TEN(TEN("éé")) "a"));
+	const struct report_wipe b = WIPE(STATE("Successful") EXCEPTION("x" TEN(TEN("éé")) "b"));
+	assert_true(strstr(a.remark, "é...") && text_is_clean(a.remark, strlen(a.remark)));
+	assert_false(hash_equal(&a.remark_hash, &b.remark_hash));
 }
 
 #define HARDWARE(disks) "<report><blancco_data><blancco_hardware_report>" \
@@ -247,6 +282,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_blancco_says), cmocka_unit_test(test_doubtful_states),
+		cmocka_unit_test(test_remarks),
 		cmocka_unit_test(test_blancco_list), cmocka_unit_test(test_killdisk),
 		cmocka_unit_test(test_sanitize), cmocka_unit_test(test_letters),
 		cmocka_unit_test(test_dates), cmocka_unit_test(test_blancco_without_erasure),

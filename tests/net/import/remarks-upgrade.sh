@@ -1,0 +1,56 @@
+#!/usr/bin/env bash
+# Version 1.5.0 signed a success with a remark from Blancco as a partial wipe. A new import of the
+# report asks about the remark, and the answer replaces that event.
+# area: import
+# cost: light
+# releases: 1.5.0
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/import/remarks.bash
+. tests/net/import/remarks.bash
+need_released
+
+BIN=${release[1.5.0]}
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+laptop 5CG0000001 SSD
+laptop 5CG0000002 SSD
+import 0 5CG0000001
+import 0 5CG0000002
+exits 0 trac shop undo 5CG0000002
+for serial in CZC000000{1,2}; do
+	arrives "$serial" desktop
+	remark_report "$serial" Desktop SSD
+	import 65 "$serial"
+done
+answer "$(item CZC0000001)" device=CZC0000001
+stop shop
+
+BIN=$TODAY
+start shop
+say "an item of the old version gets the question"
+refused 65 SSD trac shop review --accept "$(item CZC0000002)" device=CZC0000002 </dev/null
+assert_json '.items[0].questions[0].field == "result"' trac shop review --json
+
+say "the failures stand while the reports wait, and an undone wipe stays undone"
+import 65 5CG000000{1,2} CZC0000001
+waits 3
+results_are 5CG0000001 '["partial"]'
+
+for result in partial success; do
+	answer "$(item 5CG0000001)" "result=$result"
+	for serial in 5CG0000001 CZC0000001; do results_are "$serial" "[\"$result\"]"; done
+	withdraw
+	for serial in 5CG0000001 CZC0000001; do results_are "$serial" '["partial"]'; done
+done
+answer "$(item 5CG0000001)" result=success
+answer "$(item CZC0000002)" device=CZC0000002
+for serial in 5CG0000001 CZC000000{1,2}; do
+	is_erased "$serial"
+	results_are "$serial" '["success"]'
+done
+assert_json '.recorded == 0' trac shop import --json "$WORK"/*.xml
+assert_json '.recorded == 0' trac shop import --again --json
+results_are 5CG0000002 '[]'
