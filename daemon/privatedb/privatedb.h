@@ -133,11 +133,18 @@ struct recipient_flags {
 int recipients_read(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], Trac__Event **typed,
 		    struct recipient_flags *flags, struct fault *f);
 
+/* Returns true if the rows of a month are past their retention period in the month `now`. */
+bool recipients_are_expired(unsigned month, unsigned now);
+/* Returns 1 if a logged hand-over lacks its row, which was neither forgotten nor has expired.
+ * Otherwise returns 0, or -1 on an error. */
+int recipients_is_lost(struct privatedb *self, const Trac__Event *logged, struct fault *f);
+
 /* This completes events while they are counted. If `fault` is set afterwards, the count is
  * wrong. */
 struct recipients_reader {
 	struct privatedb *privatedb;
 	struct fault fault;
+	void *owner; /* for a caller that wraps recipients_complete_event() */
 };
 Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e);
 

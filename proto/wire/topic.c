@@ -48,6 +48,7 @@ static const char *const label[] = {
 	[TOPIC_JOURNAL] = "journal",
 	[TOPIC_FULL] = "disk_full",
 	[TOPIC_SQL] = "sql_copy",
+	[TOPIC_SILENT] = "silent_workshops",
 };
 _Static_assert(sizeof label / sizeof *label == TOPICS, "each topic needs a label");
 

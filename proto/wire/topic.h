@@ -48,6 +48,7 @@ enum topic {
 	TOPIC_JOURNAL,        /* Recipients cannot be moved from the journal to that database. */
 	TOPIC_FULL,           /* New events are refused for lack of space. */
 	TOPIC_SQL,            /* The copy in PostgreSQL is not up to date. */
+	TOPIC_SILENT,         /* A server has had no contact with some workshops for a month. */
 	TOPICS,
 };
 

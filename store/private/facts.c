@@ -49,12 +49,23 @@ int fact_set_number(struct private_db *db, const char *name, int64_t value, stru
 	return set_value(db, name, sql_int(value), f);
 }
 
-int fact_note_number(struct private_db *db, const char *name, int64_t value, struct fault *f)
+static int note_value(struct private_db *db, const char *name, struct sql_value value,
+		      struct fault *f)
 {
 	struct sql_rows r;
 	sql_select(&r, db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
-		   SQL_ARGS(sql_text(name), sql_int(value)));
+		   SQL_ARGS(sql_text(name), value));
 	return sql_finish(&r, f);
+}
+
+int fact_note_number(struct private_db *db, const char *name, int64_t value, struct fault *f)
+{
+	return note_value(db, name, sql_int(value), f);
+}
+
+int fact_note_text(struct private_db *db, const char *name, struct span value, struct fault *f)
+{
+	return note_value(db, name, sql_text_span(value), f);
 }
 
 int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f)

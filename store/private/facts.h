@@ -13,10 +13,16 @@
 #define FACT_HOUSEHOLDS_SINCE "households-since"
 /* The household counts that were published, as households_write() formats them. */
 #define FACT_HOUSEHOLDS_PUBLISHED "households-published"
+/* The late hand-overs that the remainders of published years include, in the same format. */
+#define FACT_HOUSEHOLDS_LATE "households-late"
 /* Followed by a period: a hash of the state in which its households were last reported to hubs. */
 #define FACT_REPORTED "reported "
 /* Followed by a member's name: the newest SignedListing of that member. */
 #define FACT_LISTING "listing "
+/* Followed by a member's name: a time on the last day on which it was connected to this server. */
+#define FACT_CONNECTED "connected "
+/* Followed by a kind of data: the number of events that lack it since a restore. */
+#define FACT_RESTORE_LOST "restore-lost "
 /* The address of the public pages that tracd has learned from the listings of the hubs. */
 #define FACT_PUBLIC_URL "public-url"
 /* The same, among the hubs that serve the pages of receipts. */
@@ -46,10 +52,11 @@ int fact_get_string(struct private_db *db, const char *name, char *out, size_t s
 		    struct fault *f);
 
 int fact_set_number(struct private_db *db, const char *name, int64_t value, struct fault *f);
-/* The same for bookkeeping. It adds nothing to the history, so a new database still counts as
+int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f);
+/* These two are for bookkeeping. They add nothing to the history, so a new database still counts as
  * unused. */
 int fact_note_number(struct private_db *db, const char *name, int64_t value, struct fault *f);
-int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f);
+int fact_note_text(struct private_db *db, const char *name, struct span value, struct fault *f);
 int fact_delete(struct private_db *db, const char *name, struct fault *f);
 
 #endif
