@@ -72,6 +72,10 @@ struct indicators {
 		int64_t asked_ms;
 		struct household_count count;
 	} households;
+	struct {
+		unsigned until, asked; /* as above, for the table of late hand-overs */
+		int64_t asked_ms;
+	} late;
 	struct retirement *retirement;
 	struct revoked_reports revoked;
 };
@@ -104,11 +108,11 @@ struct indicator_task {
 	struct snapshot *snapshot; /* NULL for the present */
 	bool is_workshop;
 	char asker[MEMBER_NAME_MAX + 1];
-	struct households published; /* only for the public pages */
+	struct households published, late; /* only for the public pages */
 	/* These three are only for a HorizonRequest. */
 	struct job copy;
 	uint64_t entries_left;
-	struct buffer households_text;
+	struct buffer households_text, late_text;
 	struct fault fault;
 };
 
@@ -184,7 +188,19 @@ int own_counters_add_retained(struct indicators *self, int first_month, int last
 /* Finds the first month with such totals, or UINT_MAX. */
 int own_counters_first_retained(struct indicators *self, unsigned *month, struct fault *f);
 
+/* --- reentry.c --- */
+
+/* If the event at that position is a re-entry, finds the earliest hand-over of these months that it
+ * replaces and whose row is missing. */
+bool reentry_find_lost(struct indicators *self, struct txn *t, struct position at,
+		       unsigned first_month, unsigned last_month, struct position *lost);
+/* Returns true if that hand-over is valid, and its row lacks the household's situation. */
+bool reentry_is_blank(struct indicators *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE]);
+
 /* --- reports.c --- */
+
+/* Compares two of this node's entries by the order in which they were recorded. */
+bool reports_is_before(const struct indicators *self, struct position a, struct position b);
 
 /* Counts the current month of those steps again, because entries may move. */
 void hand_overs_restart(struct indicators *self);
@@ -238,6 +254,8 @@ void page_households_update(struct indicators *self);
 void page_households_destroy(struct indicators *self);
 /* Appends the text that is kept of them; none: there is none yet. */
 int page_households_read(const struct indicators *self, struct buffer *out, struct fault *f);
+/* The same for the table of late hand-overs. */
+int page_late_read(const struct indicators *self, struct buffer *out, struct fault *f);
 
 /* These read the published counts in the event loop, and then write the facts. */
 int public_facts_prepare(struct indicator_task *task);

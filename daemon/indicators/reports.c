@@ -15,7 +15,9 @@
  *
  * A deleted row leaves totals (own_counters.c), which later reports of its period include. A lost
  * row leaves nothing: the reports that covered it stay valid, and later rows are reported
- * beside them.
+ * beside them. A *re-entry* is a row that replaces a lost one. If such a report may cover the lost
+ * row, the re-entry is not reported beside it. Once every hand-over of the period has a row again,
+ * one report replaces all others.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -41,8 +43,6 @@
 #define LIST_ROWS 1024
 /* A hub that was updated tells it then: an update that is taken back has told nothing. */
 #define REPORT_AFTER_MS 3600000
-/* Lines are kept until the end of the third year: for after-sales and audits. */
-#define KEPT_YEARS 3
 #define FACT_NAME_SIZE 32
 
 /* --- who reads them --- */
@@ -135,6 +135,22 @@ static unsigned statements(struct indicators *self, struct txn *t, struct period
 	}
 }
 
+/* Returns how many statements were made up to the newest one that stays valid beside this one. Adds
+ * the rows that this one covers to *events. */
+static unsigned standing_before(struct indicators *self, struct txn *t, struct period p,
+				unsigned number, uint64_t *events)
+{
+	uint8_t id[EVENT_ID_SIZE];
+	struct position at;
+	statement_id(self, p, number, id);
+	Trac__Event *e = recipients_find_event(self->privatedb, t, id, &at) ? event_stored(t, at)
+									    : NULL;
+	const unsigned standing = e && e->hand_overs ? e->hand_overs->standing : 0;
+	*events += e && e->hand_overs ? e->hand_overs->events : 0;
+	unpack_free(e);
+	return standing <= number ? standing : 0;
+}
+
 unsigned reports_find(struct indicators *self, struct txn *t, unsigned month, struct position *last)
 {
 	return statements(self, t, (struct period){ month, false }, last);
@@ -188,9 +204,10 @@ struct statement {
 	uint8_t mark[EVENT_ID_SIZE]; /* of that one */
 	bool has_first;              /* lines before first are in statements that stand */
 	struct position first;
-	uint64_t last_found;   /* the rows of the last statement that still exist */
-	uint64_t deleted_rows; /* a lower bound of the deleted rows whose totals are in `sums` */
-	bool replaces_all;     /* `sums` is the whole period, so no earlier statement stays valid */
+	uint64_t standing_events; /* the rows that those statements cover */
+	uint64_t last_found;      /* the rows of the last statement that still exist */
+	uint64_t deleted_rows;    /* a lower bound of the deleted rows whose totals are in `sums` */
+	bool replaces_all; /* `sums` is the whole period, so no earlier statement stays valid */
 	bool has_source;
 	struct hash source; /* of all that the sums depend on, before they are counted */
 	Trac__HandOvers said;
@@ -204,6 +221,8 @@ struct lines {
 	struct hashtable seen; /* ids, because the list has a replaced row twice */
 	unsigned found;
 	uint64_t moved; /* the highest Event.moved of them so far */
+	bool has_reentry;
+	bool has_blank_reentry; /* A re-entry is valid, but lacks the household's situation. */
 };
 
 /* One round over all periods. No transaction stays open between its steps, so each step first adds
@@ -247,8 +266,7 @@ static void begin_phase(struct reporting *r, enum phase phase, const struct posi
 	r->phase = phase;
 }
 
-/* Own entries are in the order in which they were recorded; only the present log grows. */
-static bool is_before(const struct indicators *self, struct position a, struct position b)
+bool reports_is_before(const struct indicators *self, struct position a, struct position b)
 {
 	return a.log == b.log ? a.index < b.index : b.log == self->own->number;
 }
@@ -275,12 +293,33 @@ static bool is_counted(struct indicators *self, struct txn *t, struct lines *l,
 		const struct position since = {
 			at->log, e->has_moved ? e->moved : emptied_place(t, at->log, at->index)
 		};
-		is = (!l->after || is_before(self, *l->after, since))
-		     && (!l->before || is_before(self, since, *l->before));
+		is = (!l->after || reports_is_before(self, *l->after, since))
+		     && (!l->before || reports_is_before(self, since, *l->before));
 		l->moved = e->moved > l->moved ? e->moved : l->moved;
 	}
 	unpack_free(e);
 	return is;
+}
+
+static bool has_lost_rows(const struct statement *s)
+{
+	return s->said.standing > 0 || s->last_found + s->deleted_rows < s->last_events;
+}
+
+/* Returns true for a re-entry whose lost row may be in a statement that stays valid. Also notes the
+ * re-entries of a pass that may replace such statements. */
+static bool is_reported_reentry(struct indicators *self, struct txn *t, struct reporting *r,
+				const struct recipient *one, struct position at)
+{
+	const struct statement *s = &r->statement;
+	struct lines *l = &r->lines;
+	struct position lost;
+	if ((!l->after && !(s->replaces_all && has_lost_rows(s)))
+	    || !reentry_find_lost(self, t, at, first_month_of(s->period), s->period.month, &lost))
+		return false;
+	l->has_reentry = true;
+	l->has_blank_reentry |= reentry_is_blank(self, t, one->id);
+	return l->after && reports_is_before(self, lost, *l->after);
 }
 
 static void take_difference(void *ctx, const struct contribution *c, int sign)
@@ -303,7 +342,8 @@ static int continue_pass(struct indicators *self, struct txn *t, struct reportin
 			continue;
 		const uint64_t hash = keyed_hash(one->id, EVENT_ID_SIZE);
 		if (hashtable_find(&l->seen, hash) == HASHTABLE_END
-		    && is_counted(self, t, l, one, &at)) {
+		    && is_counted(self, t, l, one, &at)
+		    && !is_reported_reentry(self, t, r, one, at)) {
 			l->found++;
 			if (hashtable_add(&l->seen, hash) < 0)
 				rc = fault_set(f, FAULT_FULL,
@@ -386,6 +426,7 @@ static void begin_period(struct indicators *self, struct txn *t, struct reportin
 	*s = (struct statement){ .period = p, .said = TRAC__HAND_OVERS__INIT };
 	s->sums.whole_year = p.whole_year;
 	s->number = statements(self, t, p, &s->last);
+	s->said.has_placed = s->said.placed = s->number == 0 && !p.whole_year;
 	Trac__Event *e = s->number ? event_stored(t, s->last) : NULL;
 	if (e && e->hand_overs) {
 		const Trac__HandOvers *was = e->hand_overs;
@@ -393,6 +434,7 @@ static void begin_period(struct indicators *self, struct txn *t, struct reportin
 		s->last_events = was->events;
 		s->last_moved = was->moved;
 		s->said.standing = was->standing;
+		s->said.has_placed = s->said.placed = was->placed;
 		if (was->readers.len == HASH_SIZE)
 			memcpy(s->last_readers.b, was->readers.data, HASH_SIZE);
 		if (was->mark.len == sizeof s->mark && !is_premature(e))
@@ -402,6 +444,8 @@ static void begin_period(struct indicators *self, struct txn *t, struct reportin
 			       && recipients_find_event(self->privatedb, t, id, &s->first);
 	}
 	unpack_free(e);
+	for (unsigned end = s->has_first ? s->said.standing : 0; end > 0;)
+		end = standing_before(self, t, p, end - 1, &s->standing_events);
 	s->has_source = hash_source(self, r, &s->source);
 	if (r->kind == ROUND_MOVED)
 		begin_phase(r, PHASE_MOVED, NULL, NULL);
@@ -431,19 +475,21 @@ static void begin_sum(struct reporting *r)
 	begin_phase(r, PHASE_SUM, s->has_first ? &s->first : NULL, NULL);
 }
 
-/* If rows of the period were deleted, begins to add all remaining rows to their totals. */
+/* If rows of the period were deleted or lost, begins to add all remaining rows to the totals of the
+ * deleted ones. */
 static int begin_sum_with_totals(struct indicators *self, struct reporting *r, struct fault *f)
 {
 	struct statement *s = &r->statement;
 	const int has_totals = own_counters_add_retained(self, (int)first_month_of(s->period),
 							 (int)s->period.month, &s->sums, f);
 	s->last_found = r->lines.found;
-	if (has_totals <= 0) {
+	if (has_totals < 0 || (!has_totals && !has_lost_rows(s))) {
 		begin_sum(r);
 		return has_totals;
 	}
 	const uint64_t hand_overs = stated_hand_overs(&s->sums);
-	s->deleted_rows = hand_overs > 0 ? hand_overs : 1;
+	if (has_totals)
+		s->deleted_rows = hand_overs > 0 ? hand_overs : 1;
 	s->replaces_all = true;
 	begin_phase(r, PHASE_SUM, NULL, NULL);
 	return 0;
@@ -451,32 +497,21 @@ static int begin_sum_with_totals(struct indicators *self, struct reporting *r, s
 
 /* True if the totals and the remaining rows cover the earlier statements, or else every hand-over
  * that the log has in the period. Otherwise rows were lost, and only those statements have them. */
-static bool may_replace_all(const struct indicators *self, struct txn *t, const struct statement *s)
+static bool may_replace_all(const struct indicators *self, struct txn *t, const struct reporting *r)
 {
+	const struct statement *s = &r->statement;
 	if (s->number > 0 && !s->replaces)
 		return false; /* The last statement is unreadable, so it cannot be corrected. */
-	if (s->said.standing == 0 && s->last_found + s->deleted_rows >= s->last_events)
+	if (!has_lost_rows(s))
 		return true;
+	if (r->lines.has_blank_reentry || (!s->deleted_rows && !r->lines.has_reentry))
+		return false; /* The earlier statements know more than the rows. */
 	return stated_hand_overs(&s->sums) >= coverage_private_hand_overs(t, self->settings->member,
 									  first_month_of(s->period),
 									  s->period.month);
 }
 
 /* --- stating --- */
-
-/* Returns how many statements were made up to the newest one that stays valid beside this one. */
-static unsigned standing_before(struct indicators *self, struct txn *t, struct period p,
-				unsigned number)
-{
-	uint8_t id[EVENT_ID_SIZE];
-	struct position at;
-	statement_id(self, p, number, id);
-	Trac__Event *e = recipients_find_event(self->privatedb, t, id, &at) ? event_stored(t, at)
-									    : NULL;
-	const unsigned standing = e && e->hand_overs ? e->hand_overs->standing : 0;
-	unpack_free(e);
-	return standing <= number ? standing : 0;
-}
 
 /* Packs the correction by which the new statement replaces the one with that number. */
 static int pack_correction(struct indicators *self, const struct statement *s, unsigned number,
@@ -514,7 +549,9 @@ static int pack_entries(struct indicators *self, struct statement *s, struct buf
 	int rc = t ? record_pack_own_event(self->record, &e, out, f) : -1;
 	for (unsigned end = s->replaces ? s->number : 0; rc == 0 && end > 0;) {
 		rc = pack_correction(self, s, end - 1, &out[(*count)++], f);
-		end = s->replaces_all ? standing_before(self, t, s->period, end - 1) : 0;
+		end = s->replaces_all
+			      ? standing_before(self, t, s->period, end - 1, &(uint64_t){ 0 })
+			      : 0;
 	}
 	txn_abort(t);
 	return rc;
@@ -615,7 +652,8 @@ static void describe_period(struct reporting *r)
 static void add_change(struct indicators *self, const struct statement *s)
 {
 	struct report_changes *to = &self->early.changes;
-	const uint64_t reported = s->replaces ? s->last_events : 0;
+	const uint64_t reported = (s->replaces ? s->last_events : 0)
+				  + (s->replaces_all ? s->standing_events : 0);
 	const uint64_t new_rows = s->said.events > reported ? s->said.events - reported : 0;
 	const uint64_t all = stated_hand_overs(&s->sums), added = new_rows < all ? new_rows : all;
 	to->households += added;
@@ -688,7 +726,7 @@ static int sweep(struct indicators *self, struct txn *t, struct reporting *r, st
 	int rc = 0;
 	while (rc == 0 && r->lines.next < r->list.count) {
 		const struct recipient *one = &r->list.one[r->lines.next++];
-		const bool is_old = one->month / 12u + KEPT_YEARS < (r->last + 1) / 12;
+		const bool is_old = recipients_are_expired(one->month, r->last + 1);
 		if (!is_old && (!one->is_leaving || one->month > r->last))
 			continue;
 		rc = delete_row(self, t, one, f);
@@ -755,7 +793,7 @@ static int count(struct indicators *self, struct txn *t, struct reporting *r, st
 		return rc;
 	if (r->phase == PHASE_STATED)
 		return begin_sum_with_totals(self, r, f);
-	if (r->phase == PHASE_SUM && (!s->replaces_all || may_replace_all(self, t, s)))
+	if (r->phase == PHASE_SUM && (!s->replaces_all || may_replace_all(self, t, r)))
 		return 1;
 	if (r->phase == PHASE_SUM)
 		begin_sum(r);

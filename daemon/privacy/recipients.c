@@ -174,6 +174,22 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 	return rc;
 }
 
+/* Writes the reply, unless it fails. */
+static int answer_lost(struct asked *a, ProtobufCBinaryData id, struct buffer *b, struct fault *f)
+{
+	Trac__RecipientsReply body = TRAC__RECIPIENTS_REPLY__INIT;
+	Trac__Event *e = id.len == EVENT_ID_SIZE
+				 ? event_open(entry_of(a, id.data), &(struct fault){ 0 })
+				 : NULL;
+	const int is_lost = e ? recipients_is_lost(a->privacy->privatedb, e, f) : 0;
+	unpack_free(e);
+	if (is_lost < 0)
+		return -1;
+	body.has_is_lost = body.is_lost = is_lost;
+	reply_body(TRAC__REPLY__BODY_RECIPIENTS, &body, b);
+	return 0;
+}
+
 /* --- correcting --- */
 
 /* Whether others would read the same of both. */
@@ -242,7 +258,11 @@ void privacy_answer_recipients(struct privacy *self, const Trac__Request *reques
 		rc = q->has_changed
 			     ? change(&a, (struct span){ q->changed.data, q->changed.len }, &f)
 			     : list_candidates(&a, &list, &f);
-	if (rc < 0 || answer_rows(&a, &list, b, &f) < 0)
+	if (rc == 0 && q->has_lost)
+		rc = answer_lost(&a, q->lost, b, &f);
+	else if (rc == 0)
+		rc = answer_rows(&a, &list, b, &f);
+	if (rc < 0)
 		reply_refusal(&f, b);
 	txn_abort(a.txn);
 	recipient_list_clear(&list);

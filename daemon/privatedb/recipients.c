@@ -16,6 +16,7 @@
 #include "proto/calendar/commune.h"
 #include "proto/counting/counting.h"
 #include "proto/event/id.h"
+#include "proto/indicators/indicators.h"
 #include "proto/redaction/name.h"
 #include "proto/redaction/recipient.h"
 #include "proto/wire/gossip.h"
@@ -25,11 +26,14 @@
 #include "store/lookup/lookup.h"
 #include "store/private/facts.h"
 #include "store/private/households.h"
+#include "store/private/removals.h"
 #include "store/private/texts.h"
 
 #define KEY_OF_RECIPIENTS 'r'
 #define BODY_MAX (SEALED_MAX - HASH_KEY_OVERHEAD)
 #define SALT_SIZE 16
+/* Rows are kept until the end of the third year, for after-sales service and audits. */
+#define KEPT_YEARS 3
 /* Texts of one event that can lose a name at once. */
 #define ALIASES_MAX 64
 /* Own logs and those of earlier epochs that may have an event. */
@@ -164,6 +168,30 @@ int recipients_read(struct privatedb *self, const uint8_t id[EVENT_ID_SIZE], Tra
 		return *typed != NULL;
 	*f = why;
 	return -1;
+}
+
+bool recipients_are_expired(unsigned month, unsigned now)
+{
+	return month / 12 + KEPT_YEARS < now / 12;
+}
+
+int recipients_is_lost(struct privatedb *self, const Trac__Event *logged, struct fault *f)
+{
+	Trac__Event *typed;
+	if (!logged->has_kept || logged->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE
+	    || logged->id.len != EVENT_ID_SIZE
+	    || recipients_are_expired(recipients_month(logged), report_month_at(clock_wall_ms())))
+		return 0;
+	const int has_row = recipients_read(self, logged->id.data, &typed, NULL, f);
+	unpack_free(typed);
+	if (has_row != 0)
+		return has_row < 0 ? -1 : 0;
+	const struct removal_key key = removal_key(self);
+	const uint64_t digest = removal_digest(&key, REMOVAL_OF_RECIPIENT, logged->id.data,
+					       EVENT_ID_SIZE);
+	struct private_db *db = privatedb_read(self, f);
+	const int is_forgotten = db ? removals_contain(db, (int64_t)digest, f) : -1;
+	return is_forgotten < 0 ? -1 : !is_forgotten;
 }
 
 Trac__Event *recipients_complete_event(void *reader, const Trac__Event *e)

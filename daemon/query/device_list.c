@@ -181,18 +181,26 @@ static Trac__DeviceType type_of(const struct held *h)
 					  : (Trac__DeviceType)h->class.type;
 }
 
-/* A hand-over whose private details were deleted has no gap that an edit could fill. */
+static bool is_recipient_lost(struct list *w, const Trac__Event *logged)
+{
+	return !w->asked->codes && !w->fault.code
+	       && recipients_is_lost(w->queries->privatedb, logged, &w->fault) > 0;
+}
+
+/* A hand-over whose private details were lost has only what the log shows. One whose details were
+ * deleted on purpose has no gap that an edit could fill. */
 static unsigned read_fne_gaps(struct list *w, const struct held *h)
 {
-	Trac__Event *e = event_stored(w->txn, h->since);
-	if (e && e->has_kept) {
-		unpack_free(e);
-		e = read_hand_over(w, h);
-	}
+	Trac__Event *logged = event_stored(w->txn, h->since);
+	Trac__Event *typed = logged && logged->has_kept ? read_hand_over(w, h) : NULL;
+	const Trac__Event *e = typed;
+	if (logged && !typed && (!logged->has_kept || is_recipient_lost(w, logged)))
+		e = logged;
 	unsigned gaps = 0;
 	if (e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
 		gaps = hand_over_fne_gaps(e->made_available, type_of(h));
-	unpack_free(e);
+	unpack_free(typed);
+	unpack_free(logged);
 	w->examined++;
 	return gaps;
 }

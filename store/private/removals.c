@@ -88,6 +88,13 @@ int removals_list(struct private_db *db, struct removals *out, struct fault *f)
 	return has_memory ? 0 : fault_set(f, FAULT_FULL, "not enough memory");
 }
 
+int removals_contain(struct private_db *db, int64_t digest, struct fault *f)
+{
+	int64_t ignored;
+	return sql_number(db, "SELECT 1 FROM facts WHERE " IS_REMOVAL " AND value = ?",
+			  SQL_ARGS(sql_int(digest)), &ignored, f);
+}
+
 int removals_count(struct private_db *db, int64_t *out, struct fault *f)
 {
 	return sql_number(db, "SELECT count(*) FROM facts WHERE " IS_REMOVAL, NULL, out, f) < 0 ? -1

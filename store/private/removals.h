@@ -39,6 +39,8 @@ int removals_record(struct private_db *db, int64_t digest, struct fault *f);
 
 /* Lists all records, ordered by id. */
 int removals_list(struct private_db *db, struct removals *out, struct fault *f);
+/* Returns 1 if a record has that digest, 0 if none has, or -1. */
+int removals_contain(struct private_db *db, int64_t digest, struct fault *f);
 int removals_count(struct private_db *db, int64_t *out, struct fault *f);
 
 /* Stores records from elsewhere as due, unless the database has them. Removes their rows at once;

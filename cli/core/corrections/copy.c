@@ -182,6 +182,25 @@ static void make_copy(struct copy *c, const Trac__Event *original, const struct 
 		set_disk_count(c, *a->disks);
 }
 
+/* A hand-over that has lost its recipient is edited as the log has it. A forgotten one is not. */
+static int check_lost(const char *home, const Trac__Event *e, struct fault *f)
+{
+	Trac__RecipientsRequest q = TRAC__RECIPIENTS_REQUEST__INIT;
+	q.has_lost = true;
+	q.lost = e->id;
+	Trac__Reply *r = client_recipients(home, &q, f);
+	if (!r)
+		return -1;
+	const bool is_lost = r->recipients->is_lost;
+	unpack_free(r);
+	if (is_lost)
+		return 0;
+	return fault_set(f, FAULT_INPUT,
+			 "the recipient of this device was forgotten, so its hand-over "
+			 "cannot be corrected. Undo the hand-over, edit the device, and "
+			 "record the hand-over again");
+}
+
 int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f)
 {
 	ProtobufCBinaryData id = e->id;
@@ -195,13 +214,9 @@ int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out,
 								       : NULL;
 	*out = bytes ? event_open((struct span){ bytes->data, bytes->len }, f) : NULL;
 	unpack_free(r);
-	if (*out || (!bytes && !e->has_kept))
-		return 0;
-	return bytes ? -1
-		     : fault_set(f, FAULT_INPUT,
-				 "the recipient of this device was forgotten, so its hand-over "
-				 "cannot be corrected. Undo the hand-over, edit the device, and "
-				 "record the hand-over again");
+	if (bytes)
+		return *out ? 0 : -1;
+	return e->has_kept ? check_lost(home, e, f) : 0;
 }
 
 /* The placement of a copy becomes the newest, so it must not bring back a former shelf or due date.

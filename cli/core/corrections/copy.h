@@ -30,7 +30,7 @@ struct copies {
 	struct buffer corrected; /* the argument for requests_follow_names() */
 };
 
-/* Sets *out to the event with its recipient, or to NULL if the log has the whole event. */
+/* Sets *out to the event with its recipient, or to NULL if the log has all that is known. */
 int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out, struct fault *f);
 /* Returns the event as an edit would leave it, which unpack_free() frees, or NULL. Appends its old
  * and new values to `differences`, as in struct correction_result. It stores no name. */
