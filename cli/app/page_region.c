@@ -11,6 +11,7 @@
 #include "cli/core/output/text.h"
 #include "cli/render/workshops.h"
 #include "cli/web/ui.h"
+#include "daemon/pages/communes.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
 #include "proto/indicators/indicators.h"
@@ -28,9 +29,9 @@
 enum number { COLLECTED, MADE, ERASED, GIVEN, HOUSEHOLDS, NUMBERS };
 static const char *const figure[NUMBERS] = { "I01", "I02", "I02e", "I03t", "I03" };
 
-enum column { BY_NAME, BY_URGENCY, BY_RECORD, BY_COLLECTED, BY_READY, BY_GIVEN, COLUMNS };
+enum column { BY_NAME, BY_URGENCY, BY_CONTACT, BY_RECORD, BY_COLLECTED, BY_READY, BY_GIVEN, COLUMNS };
 static const char *const column_key[COLUMNS] = {
-	"name", "status", "record", "collected", "ready", "given",
+	"name", "status", "contact", "record", "collected", "ready", "given",
 };
 
 /* An indicator, or a sum of indicators. */
@@ -41,7 +42,7 @@ struct sum {
 
 struct workshop {
 	json_t *row;                   /* of trac workshops; borrowed */
-	int64_t recorded_ms;           /* 0: never */
+	int64_t contact_ms, recorded_ms; /* 0: never */
 	bool is_silent;
 	struct sum month[MONTHS][NUMBERS];
 	int64_t key;                   /* by which the table is sorted */
@@ -74,14 +75,19 @@ static bool mark_silent_months(const struct region *r, struct workshop *w)
 	return is_silent;
 }
 
+static int64_t time_in(json_t *row, const char *key)
+{
+	struct civil day;
+	struct fault ignored;
+	return civil_read(key, text_in(row, key), &day, &ignored) == 0 ? civil_to_ms(&day) : 0;
+}
+
 static void add_workshop(struct region *r, json_t *row)
 {
 	struct workshop *w = &r->workshop[r->count++];
-	struct civil day;
-	struct fault ignored;
 	w->row = row;
-	if (civil_read("recorded", text_in(row, "recorded"), &day, &ignored) == 0)
-		w->recorded_ms = civil_to_ms(&day);
+	w->contact_ms = time_in(row, "last_contact");
+	w->recorded_ms = time_in(row, "recorded");
 	w->is_silent = mark_silent_months(r, w);
 	r->silent += w->is_silent;
 }
@@ -261,6 +267,7 @@ static int64_t sort_key(const struct region *r, const struct workshop *w, enum c
 	const int64_t left = (int64_t)number_in(w->row, "left_with_data");
 	const int64_t key[COLUMNS] = {
 		[BY_URGENCY] = 2 * left + w->is_silent,
+		[BY_CONTACT] = w->contact_ms,
 		[BY_RECORD] = w->recorded_ms,
 		[BY_COLLECTED] = (int64_t)year_sum(r, w, COLLECTED).count,
 		[BY_READY] = w->is_silent ? -1 : (int64_t)number_in(w->row, "ready"),
@@ -280,11 +287,13 @@ static int compare_workshops(const void *left, const void *right)
 static void write_head(struct visit *v, const struct region *r, enum column by, bool is_reversed)
 {
 	const char *const title[COLUMNS] = {
-		_("Workshop"), _("Situation"), _("Last recorded"), _("Collected in %u"),
-		_("Ready to give"), _("Given in %u"),
+		_("Workshop"), _("Situation"), _("Last contact"), _("Last recorded"),
+		_("Collected in %u"), _("Ready to give"), _("Given in %u"),
 	};
 	/* a phone has no room for the wide columns */
-	static const char *const style[COLUMNS] = { "", "", "wide", "num wide", "num", "num" };
+	static const char *const style[COLUMNS] = {
+		"", "", "wide", "wide", "num wide", "num", "num",
+	};
 	html(v, "<thead><tr>");
 	for (unsigned i = 0; i < COLUMNS; i++) {
 		html(v, "<th scope=\"col\" class=\"%s\" aria-sort=\"%s\"><a href=\"?sort=%s%s\">",
@@ -313,12 +322,12 @@ static void write_situation(struct visit *v, const struct workshop *w)
 	html(v, "</td>");
 }
 
-static void write_age(struct visit *v, const struct region *r, const struct workshop *w)
+static void write_age(struct visit *v, const struct region *r, int64_t at_ms)
 {
 	const int64_t zone_ms = clock_zone(r->now_ms) * INT64_C(60000);
-	const int64_t days = (r->now_ms + zone_ms) / DAY_MS - (w->recorded_ms + zone_ms) / DAY_MS;
+	const int64_t days = (r->now_ms + zone_ms) / DAY_MS - (at_ms + zone_ms) / DAY_MS;
 	html(v, "<td class=\"wide\">");
-	if (!w->recorded_ms)
+	if (!at_ms)
 		html(v, "%s", _("never"));
 	else if (days < 2)
 		html(v, "%s", days < 1 ? _("today") : _("yesterday"));
@@ -353,14 +362,27 @@ static void write_trend(struct visit *v, const struct region *r, const struct wo
 	html(v, "</svg></td>");
 }
 
-static void write_row(struct visit *v, const struct region *r, const struct workshop *w)
+static void write_name(struct visit *v, const struct workshop *w)
 {
-	const char *department = text_in(w->row, "department");
+	const char *department = text_in(w->row, "department"), *version = text_in(w->row, "version");
+	char commune[COMMUNE_TITLE_SIZE];
 	html(v, "<tr><th scope=\"row\"><a href=\"/region/%s\">%s</a>", coded(text_in(w->row, "name")),
 	     foreign(text_in(w->row, "title")));
-	html(v, *department ? " (%s)</th>" : "%s</th>", foreign(department));
+	if (*department)
+		html(v, "<br><small>%s (%s)</small>",
+		     foreign(commune_title(text_in(w->row, "commune"), commune)), foreign(department));
+	if (*version)
+		html(v, "<br><small>tracd %s</small>",
+		     strcmp(version, "1.5.0 or older") ? foreign(version) : _("1.5.0 or older"));
+	html(v, "</th>");
+}
+
+static void write_row(struct visit *v, const struct region *r, const struct workshop *w)
+{
+	write_name(v, w);
 	write_situation(v, w);
-	write_age(v, r, w);
+	write_age(v, r, w->contact_ms);
+	write_age(v, r, w->recorded_ms);
 	html(v, "<td class=\"num wide\">%s</td><td class=\"num\">%s</td><td class=\"num\">%s</td>",
 	     sum_text(v, year_sum(r, w, COLLECTED)),
 	     w->is_silent ? NOT_KNOWN : exact_text(v, number_in(w->row, "ready")),

@@ -35,8 +35,8 @@ const struct verb verb_workshops = {
 	.most = 1,
 	.summary = N_("list the workshops of a region, with their totals and what their records "
 		      "lack"),
-	.manual = N_("Lists the workshops of a region, with their totals and what their records "
-		     "lack.\n"
+	.manual = N_("Lists the workshops of a region, with their commune, version of tracd, last\n"
+		     "contact and totals, and what their records lack.\n"
 		     "REGION is a name (Occitanie), a number (76), or all. The default is this "
 		     "hub's\n"
 		     "region, or all if it has none. To list the devices of one workshop, run\n"
@@ -44,6 +44,7 @@ const struct verb verb_workshops = {
 		     "Example:\n"
 		     "  trac workshops Occitanie --from 2026-01"),
 	.json = "{\"workshops\": [{\"name\", \"title\", \"department\", \"region\",\n"
+		" \"commune\", \"version\": \"1.6.0\", \"1.5.0 or older\" or null, \"last_contact\": time or null,\n"
 		" \"collected\": N, \"refurbished\": N, \"given\": N, \"recorded\": time or null,\n"
 		" \"missing\": string, \"ready\": N, \"stock\": {TYPE: N}, \"left_with_data\": N}]}",
 	.option = option,

@@ -273,11 +273,28 @@ static const char *title_of(const struct workshop *w)
 	return m->title && *m->title ? m->title : m->name;
 }
 
+/* Version 1.6 is the first that announces itself. */
+static void write_version(struct rows *r, const Trac__MemberRow *m)
+{
+	const char *version = m->version;
+	if (!version && m->heard_ms)
+		version = r->as == ROWS_TEXT ? _("1.5.0 or older") : "1.5.0 or older";
+	row_text(r, "version", _("VERSION"), version || r->as != ROWS_TEXT ? version : "-");
+}
+
+static void write_contact(struct rows *r, const Trac__MemberRow *m)
+{
+	const char *commune = m->member->commune ? m->member->commune : "";
+	row_name(r, "commune", _("COMMUNE"), r->list || *commune ? commune : "-");
+	write_version(r, m);
+	row_day(r, "last_contact", _("LAST CONTACT"), m->heard_ms, ZONE_HERE);
+}
+
 static void write_rows(struct rows *r, const struct workshops *w)
 {
 	struct buffer room;
 	r->keys = "name,title,department,region,collected,refurbished,given,last_record,missing,"
-		 "ready,from,to";
+		 "ready,from,to,commune,version,last_contact";
 	buffer_init(&room, 4096);
 	for (unsigned i = 0; i < w->count; i++) {
 		const struct workshop *at = &w->at[i];
@@ -286,19 +303,21 @@ static void write_rows(struct rows *r, const struct workshops *w)
 		row_next(r);
 		row_name(r, "name", NULL, at->row->member->name);
 		row_text(r, "title", _("WORKSHOP"), title_of(at));
-		row_name(r, "department", _("DEPARTMENT"),
-			 r->list || *at->department ? at->department : "-");
+		if (r->as != ROWS_CSV)
+			write_contact(r, at->row);
+		row_name(r, "department", NULL, at->department);
 		row_name(r, "region", NULL, region + (r->as == ROWS_CSV && *region ? 3 : 0));
 		row_count(r, "collected", _("COLLECTED"), at->number[COLLECTED]);
 		row_count(r, "refurbished", _("REFURBISHED"), at->number[MADE]);
 		row_count(r, "given", _("GIVEN"), at->number[GIVEN]);
-		row_day(r, r->as == ROWS_CSV ? "last_record" : "recorded", _("LAST RECORD"), last, ZONE_HERE);
+		row_day(r, r->as == ROWS_CSV ? "last_record" : "recorded", NULL, last, ZONE_HERE);
 		row_text(r, "missing", _("MISSING"),
 			 lacks_text(at, r->as != ROWS_JSON && r->french, &room));
 		row_count(r, "ready", NULL, at->ready);
 		if (r->as == ROWS_CSV) {
 			row_name(r, "from", NULL, w->from);
 			row_name(r, "to", NULL, w->to);
+			write_contact(r, at->row); /* The released columns keep their places. */
 		}
 		if (r->as != ROWS_JSON)
 			continue;

@@ -39,6 +39,11 @@ groups:
         for: 1h
         annotations:
           summary: "The node has not signed its events for an hour. Run trac status there."
+      - alert: TracdWorkshopSilent
+        expr: time() - tracd_last_contact_seconds > 31 * 86400
+        for: 1h
+        annotations:
+          summary: "Workshop {{ $labels.member }} has been silent for a month. Run trac workshops at the server."
       - alert: TracdSqlCopyOld
         expr: tracd_sql_age_seconds > 900
         annotations:

@@ -1,8 +1,9 @@
 /*
- * A listing holds the details that a member publishes about itself and can withdraw: a hub's public
- * address, or a workshop's entry in the directory. Listings are signed but are in no log. Members
- * exchange them with hubs, and keep the newest one of each member in the private database. A hub
- * keeps all listings, and a workshop only its own and those of the hubs.
+ * A listing holds the details that a member publishes about itself and can change: its version,
+ * title and commune, and a hub's public address or a workshop's entry in the directory. Listings
+ * are signed but are in no log. Members exchange them with hubs, and keep the newest one of each
+ * member in the private database. A hub keeps all listings, and a workshop only its own and those
+ * of the hubs.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,7 +18,9 @@
 
 #define LISTING_BYTES_MAX 1024
 #define SIGNED_BYTES_MAX (LISTING_BYTES_MAX + 128)
-#define FACT_NAME_SIZE (sizeof FACT_LISTING + MEMBER_NAME_MAX)
+#define FACT_NAME_SIZE (sizeof FACT_CONNECTED + MEMBER_NAME_MAX)
+#define VERSION_MAX 40
+#define DAY_MS INT64_C(86400000)
 /* A listing may be dated this far in the future. */
 #define AHEAD_MAX_MS 3600000
 /* The pause between two exchanges doubles up to these values. Hubs relay, so they ask more. */
@@ -38,8 +41,9 @@ struct slot {
 struct listings {
 	struct job exchange, save;
 	unsigned pause_s;
-	unsigned loaded;               /* the number of members that were looked up on disk */
-	struct slot slot[MEMBERS_MAX]; /* in the order of the member log */
+	unsigned loaded;                   /* the number of members that were looked up on disk */
+	struct slot slot[MEMBERS_MAX];     /* in the order of the member log */
+	int64_t connected_ms[MEMBERS_MAX]; /* the values of FACT_CONNECTED, in the same order */
 };
 
 static struct slot *slot_of(const struct partners *self, const struct member *m)
@@ -82,6 +86,14 @@ static void slot_clear(struct slot *s)
 	*s = (struct slot){ 0 };
 }
 
+static bool is_valid(const Trac__Listing *l)
+{
+	return strlen(l->contact) <= NOTICE_MAX && strlen(l->hours) <= TITLE_MAX
+	       && (!*l->public_url || public_url_is_valid(l->public_url))
+	       && strlen(l->version) <= VERSION_MAX && strlen(l->title) <= TITLE_MAX
+	       && strlen(l->commune) <= COMMUNE_SIZE;
+}
+
 /* Parses a SignedListing. The slot is empty if the bytes are malformed or exceed a limit. */
 static struct slot slot_parse(const struct buffer *b)
 {
@@ -94,9 +106,7 @@ static struct slot slot_parse(const struct buffer *b)
 		s.listing = unpack(&trac__listing__descriptor,
 				   (struct span){ s.sealed->listing.data, s.sealed->listing.len },
 				   UNPACK_KEEP_UNKNOWN, &f);
-	const Trac__Listing *l = s.listing;
-	if (!l || strlen(l->contact) > NOTICE_MAX || strlen(l->hours) > TITLE_MAX
-	    || (*l->public_url && !public_url_is_valid(l->public_url)))
+	if (!s.listing || !is_valid(s.listing))
 		slot_clear(&s);
 	return s;
 }
@@ -125,6 +135,33 @@ static int64_t date_of(const struct slot *s)
 {
 	const int64_t ms = s->listing ? s->listing->made_ms : 0;
 	return ms > 0 && ms <= clock_wall_ms() + AHEAD_MAX_MS ? ms : 0;
+}
+
+/* --- what is known of a member --- */
+
+const char *partners_member_title(const struct partners *self, const struct member *m)
+{
+	const Trac__Listing *l = partners_find_listing(self, m);
+	return l && *l->title ? l->title : m->title;
+}
+
+const char *partners_member_commune(const struct partners *self, const struct member *m)
+{
+	const Trac__Listing *l = partners_find_listing(self, m);
+	char department[4];
+	commune_department(l ? l->commune : "", department);
+	return *department ? l->commune : m->commune;
+}
+
+int64_t partners_last_contact_ms(const struct partners *self, const struct member *m)
+{
+	const int64_t saved_ms =
+		self->listings->connected_ms[m - registry_member(self->registry, 0)];
+	const int64_t listed_ms = date_of(slot_of(self, m));
+	int64_t connected_ms = replication_last_connected_ms(self->replication, m->link_key);
+	if (!connected_ms && saved_ms <= clock_wall_ms())
+		connected_ms = saved_ms;
+	return connected_ms > listed_ms ? connected_ms : listed_ms;
 }
 
 /* --- the public address --- */
@@ -162,9 +199,9 @@ static const char *choose_address(const struct partners *self, bool for_gifts)
 
 /* --- storage --- */
 
-static const char *fact_name(const struct member *m, char out[FACT_NAME_SIZE])
+static const char *fact_name(const char *prefix, const struct member *m, char out[FACT_NAME_SIZE])
 {
-	snprintf(out, FACT_NAME_SIZE, FACT_LISTING "%s", m->name);
+	snprintf(out, FACT_NAME_SIZE, "%s%s", prefix, m->name);
 	return out;
 }
 
@@ -178,7 +215,11 @@ static bool load(struct partners *self)
 	for (; db && all->loaded < registry_count(self->registry); all->loaded++) {
 		const struct member *m = registry_member(self->registry, all->loaded);
 		struct buffer b = { .max = SIGNED_BYTES_MAX };
-		const int found = fact_get_text(db, fact_name(m, name), &b, &f);
+		if (fact_get_number(db, fact_name(FACT_CONNECTED, m, name),
+				    &all->connected_ms[all->loaded], &f)
+		    < 0)
+			return false;
+		const int found = fact_get_text(db, fact_name(FACT_LISTING, m, name), &b, &f);
 		if (found > 0)
 			*slot_of(self, m) = slot_parse(&b);
 		buffer_clear(&b);
@@ -196,9 +237,27 @@ static int save_listing(struct partners *self, const struct member *m, struct fa
 	int rc = -1;
 	pack(slot_of(self, m)->sealed, &b);
 	if (db && !b.failed)
-		rc = fact_set_text(db, fact_name(m, name), (struct span){ b.data, b.used }, f);
+		rc = fact_note_text(db, fact_name(FACT_LISTING, m, name),
+				    (struct span){ b.data, b.used }, f);
 	buffer_clear(&b);
 	return rc;
+}
+
+/* A server stores the day of each member's last connection, so that a restart does not make the
+ * member look silent. After a failed commit, the next day's connection is stored again. */
+static int save_connection(struct partners *self, unsigned member, struct fault *f)
+{
+	const struct member *m = registry_member(self->registry, member);
+	const int64_t last_ms = replication_last_connected_ms(self->replication, m->link_key);
+	int64_t *saved_ms = &self->listings->connected_ms[member];
+	char name[FACT_NAME_SIZE];
+	if (!last_ms || last_ms / DAY_MS == *saved_ms / DAY_MS)
+		return 0;
+	struct private_db *db = privatedb_write(self->privatedb, f);
+	if (!db || fact_note_number(db, fact_name(FACT_CONNECTED, m, name), last_ms, f) < 0)
+		return -1;
+	*saved_ms = last_ms;
+	return 0;
 }
 
 /* The address is stored where trac finds it even while tracd is stopped. */
@@ -228,6 +287,8 @@ static void on_save(void *ctx)
 	for (unsigned i = 0; rc == 0 && i < all->loaded; i++) {
 		if (all->slot[i].is_unsaved)
 			rc = save_listing(self, registry_member(self->registry, i), &f);
+		if (rc == 0 && self->settings->role != TRAC__ROLE__WORKSHOP)
+			rc = save_connection(self, i, &f);
 	}
 	if (privatedb_commit(self->privatedb, rc, &f) < 0) {
 		start_timer(&all->save, SAVE_RETRY_S);
@@ -276,6 +337,9 @@ static void describe_self(struct partners *self, Trac__Listing *l)
 	const struct settings *s = self->settings;
 	const unsigned needed = PAGES_DEVICES | PAGES_VERIFY;
 	l->member = (char *)s->member;
+	l->version = (char *)TRAC_VERSION;
+	l->title = (char *)s->title;
+	l->commune = (char *)s->commune;
 	if (s->role != TRAC__ROLE__WORKSHOP) {
 		if (*s->http && (settings_pages(s) & needed) == needed)
 			l->public_url = (char *)s->public_url;
@@ -294,22 +358,25 @@ static bool is_same(const Trac__Listing *a, const Trac__Listing *b)
 {
 	return !strcmp(a->public_url, b->public_url) && !strcmp(a->contact, b->contact)
 	       && !strcmp(a->hours, b->hours) && a->accepts == b->accepts
-	       && a->follows_gifts == b->follows_gifts;
+	       && a->follows_gifts == b->follows_gifts && !strcmp(a->version, b->version)
+	       && !strcmp(a->title, b->title) && !strcmp(a->commune, b->commune);
 }
 
-/* Signs a new listing if the settings or the keys have changed. Returns this node's member, or NULL
- * if the node cannot take part in an exchange yet. */
+/* Signs a new listing if the settings or the keys have changed, and on each new day. Its date thus
+ * shows that the node runs, also to the servers that it does not dial. Returns this node's member,
+ * or NULL if the node cannot take part in an exchange yet. */
 static const struct member *prepare(struct partners *self)
 {
 	const struct member *me = self_of(self);
-	if (!me || runtime_is_stopping(self->runtime) || !load(self))
+	if (!me || ledger_is_standalone(self->ledger) || runtime_is_stopping(self->runtime)
+	    || !load(self))
 		return NULL;
 	const struct slot *own = slot_of(self, me);
-	const Trac__Listing empty = TRAC__LISTING__INIT;
-	Trac__Listing now = empty;
+	Trac__Listing now = TRAC__LISTING__INIT;
 	describe_self(self, &now);
-	if (is_same(&now, own->listing ? own->listing : &empty)
-	    && (!own->listing || (date_of(own) && is_signed_by(self, me, own->sealed))))
+	if (own->listing && is_same(&now, own->listing)
+	    && date_of(own) / DAY_MS >= clock_wall_ms() / DAY_MS
+	    && is_signed_by(self, me, own->sealed))
 		return me;
 	Trac__SignedListing s = TRAC__SIGNED_LISTING__INIT;
 	uint8_t signature[ANSWER_SIGNATURE_SIZE];

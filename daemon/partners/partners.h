@@ -42,6 +42,12 @@ void partners_reload(struct partners *self);
 
 /* Returns NULL if there is none. The next exchange frees the result. */
 const Trac__Listing *partners_find_listing(const struct partners *self, const struct member *m);
+/* These two return what the member's listing states, or else its admission. The next exchange may
+ * free the result. */
+const char *partners_member_title(const struct partners *self, const struct member *m);
+const char *partners_member_commune(const struct partners *self, const struct member *m);
+/* Returns the time of the member's last connection or listing, or 0 if there was none. */
+int64_t partners_last_contact_ms(const struct partners *self, const struct member *m);
 /* Stores the listing of the member that asks, and replies with those that it lacks. */
 void partners_exchange_listings(struct partners *self, const Trac__ListingsRequest *q,
 				const struct member *asker, struct buffer *b);

@@ -402,11 +402,17 @@ void server_check_health(struct server *self)
 		enum topic topic;
 		int (*check)(struct server *self, struct fault *f);
 	} checks[] = {
-		{ TOPIC_STANDING, check_standing },   { TOPIC_HUBS, check_hubs },
-		{ TOPIC_VOUCHED, check_vouched },     { TOPIC_BACKUP, check_backup },
-		{ TOPIC_SEALED, check_keys },         { TOPIC_COPY, check_copy },
-		{ TOPIC_SETTINGS, check_settings },   { TOPIC_PROGRAM, check_program },
-		{ TOPIC_REASSESS, check_reassessed }, { TOPIC_SQL, check_sql },
+		{ TOPIC_STANDING, check_standing },
+		{ TOPIC_HUBS, check_hubs },
+		{ TOPIC_VOUCHED, check_vouched },
+		{ TOPIC_BACKUP, check_backup },
+		{ TOPIC_SEALED, check_keys },
+		{ TOPIC_COPY, check_copy },
+		{ TOPIC_SETTINGS, check_settings },
+		{ TOPIC_PROGRAM, check_program },
+		{ TOPIC_REASSESS, check_reassessed },
+		{ TOPIC_SQL, check_sql },
+		{ TOPIC_SILENT, members_check_silence },
 	};
 	struct fault f;
 	bool lacks_backup = false; /* Before the first backup, three alerts have this one cause. */

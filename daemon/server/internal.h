@@ -162,6 +162,11 @@ request_handler answer_recover;
 
 /* --- members.c --- */
 
+/* Returns the last contact with a workshop, or else its admission. Returns 0 unless this node is a
+ * server that follows the member. A hub with a region follows only the workshops of that region. */
+int64_t members_silent_since_ms(const struct server *self, struct txn *t, const struct member *m);
+/* Fails with the text of an alert if one of those workshops has been silent for a month. */
+int members_check_silence(struct server *self, struct fault *f);
 /* Members and what they recorded; links, and the addresses to dial. */
 request_handler answer_members;
 request_handler answer_peers;

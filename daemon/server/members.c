@@ -4,6 +4,8 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/server/internal.h"
+#include "proto/calendar/commune.h"
+#include "proto/indicators/indicators.h"
 #include "proto/members/former_keys.h"
 #include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
@@ -11,6 +13,10 @@
 #include "store/log/entries.h"
 
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
+/* A running node renews its listing every day. */
+#define LISTING_STALE_MS (3 * INT64_C(86400000))
+/* The alert names this many silent workshops. */
+#define NAMED_MAX 5
 
 int64_t answer_recorded_ms(struct txn *t, uint32_t log, uint64_t held)
 {
@@ -20,12 +26,71 @@ int64_t answer_recorded_ms(struct txn *t, uint32_t log, uint64_t held)
 	return at_ms;
 }
 
+/* The last sign of life can also be an entry, whose author's clock may be ahead. */
+static int64_t last_contact_ms(const struct server *self, struct txn *t, const struct member *m)
+{
+	const uint32_t log = log_find(t, m->origin);
+	const int64_t now_ms = clock_wall_ms(),
+		      met_ms = partners_last_contact_ms(self->partners, m);
+	const int64_t entry_ms = log ? answer_recorded_ms(t, log, log_size(t, log)) : 0;
+	const int64_t last_ms = met_ms > entry_ms ? met_ms : entry_ms;
+	return last_ms > now_ms || !strcmp(m->name, self->settings->member) ? now_ms : last_ms;
+}
+
+/* A node that was downgraded to 1.5.0 keeps its last listing, but no longer renews it. */
+static const char *version_of(const struct server *self, const struct member *m, int64_t heard_ms)
+{
+	const Trac__Listing *l = partners_find_listing(self->partners, m);
+	if (!strcmp(m->name, self->settings->member))
+		return TRAC_VERSION;
+	return l && *l->version && l->made_ms > heard_ms - LISTING_STALE_MS ? l->version : NULL;
+}
+
+int64_t members_silent_since_ms(const struct server *self, struct txn *t, const struct member *m)
+{
+	const struct member *me = registry_by_name(self->registry, self->settings->member);
+	char department[4];
+	if (!me || me->role == TRAC__ROLE__WORKSHOP || m->role != TRAC__ROLE__WORKSHOP
+	    || !member_may_link(m))
+		return 0;
+	commune_department(partners_member_commune(self->partners, m), department);
+	if (*me->region && strncmp(me->region, department_region(department), 2) != 0)
+		return 0;
+	const int64_t last_ms = last_contact_ms(self, t, m);
+	return last_ms > 0 ? last_ms : m->admitted_ms;
+}
+
+int members_check_silence(struct server *self, struct fault *f)
+{
+	struct buffer names = { .max = FAULT_TEXT_MAX };
+	struct txn *t = txn_begin(ledger_store(self->ledger), false, f);
+	unsigned count = 0;
+	for (unsigned i = 0; t && i < registry_count(self->registry); i++) {
+		const struct member *m = registry_member(self->registry, i);
+		const int64_t since_ms = members_silent_since_ms(self, t, m);
+		if (since_ms > 0 && clock_wall_ms() - since_ms > BACKLOG_SILENT_MS
+		    && ++count <= NAMED_MAX)
+			write_format(&names, "%s%s", count > 1 ? ", " : "", m->name);
+	}
+	txn_abort(t);
+	if (count > NAMED_MAX)
+		write_format(&names, " (+%u)", count - NAMED_MAX);
+	write_u8(&names, 0);
+	if (count)
+		fault_set(
+			f, FAULT_UNAVAILABLE,
+			"there has been no contact with these workshops for over a month: %s. Ask "
+			"them to start tracd or to run trac sync. If one has closed, run at the "
+			"authority: trac member revoke NAME --reason retired",
+			(const char *)names.data);
+	buffer_clear(&names);
+	return count ? -1 : 0;
+}
+
 /* Fills a row of `trac members`. address has room for its pointers. */
 static void fill_member(const struct server *self, struct txn *t, const struct member *m,
 			Trac__MemberRow *row, Trac__Member *body, char **address)
 {
-	const int64_t now_ms = clock_wall_ms(),
-		      linked_ms = replication_last_connected_ms(self->replication, m->link_key);
 	struct log_state s = { 0 };
 	uint32_t log = log_find(t, m->origin);
 	trac__member_row__init(row);
@@ -41,8 +106,8 @@ static void fill_member(const struct server *self, struct txn *t, const struct m
 		address[body->n_address++] = (char *)m->address[i];
 	body->address = address;
 	body->structure = (char *)m->structure;
-	body->commune = (char *)m->commune;
-	body->title = (char *)m->title;
+	body->commune = (char *)partners_member_commune(self->partners, m);
+	body->title = (char *)partners_member_title(self->partners, m);
 	row->member = body;
 	SET(row, revoked, m->revoked_from != REVOKED_NEVER);
 	SET(row, revoked_from, m->revoked_from);
@@ -54,11 +119,8 @@ static void fill_member(const struct server *self, struct txn *t, const struct m
 	unsigned level;
 	row->has_older = row->older =
 		s.held > 0 && (!level_recorded(t, m, &level) || level < LEVEL_HAND_OVERS);
-	/* the last sign of life: its link, or an entry, whose author's clock may be ahead */
-	const int64_t newest_ms = answer_recorded_ms(t, log, s.held);
-	row->heard_ms = linked_ms > newest_ms ? linked_ms : newest_ms;
-	if (row->heard_ms > now_ms || !strcmp(m->name, self->settings->member))
-		row->heard_ms = now_ms;
+	row->heard_ms = last_contact_ms(self, t, m);
+	row->version = (char *)version_of(self, m, row->heard_ms);
 	row->has_heard_ms = row->heard_ms > 0;
 	row->by = m->by[0] ? (char *)m->by : NULL;
 	row->region = m->region[0] ? (char *)m->region : NULL;

@@ -123,9 +123,10 @@ static void describe_workshop(const struct server *self, struct txn *t, const st
 {
 	const int64_t now_ms = clock_wall_ms(), last_ms = coverage_last_recorded(t, m, NULL);
 	const Trac__Listing *l = partners_find_listing(self->partners, m);
-	snprintf(e->title, sizeof e->title, "%s", *m->title ? m->title : m->name);
-	snprintf(e->commune, sizeof e->commune, "%s", m->commune);
-	commune_department(m->commune, e->department);
+	const char *title = partners_member_title(self->partners, m);
+	snprintf(e->title, sizeof e->title, "%s", *title ? title : m->name);
+	snprintf(e->commune, sizeof e->commune, "%s", partners_member_commune(self->partners, m));
+	commune_department(e->commune, e->department);
 	e->is_active = last_ms > now_ms - FACTS_SILENT_MS;
 	if (last_ms > 0)
 		e->last_month = (uint16_t)month_of(last_ms < now_ms ? last_ms : now_ms);

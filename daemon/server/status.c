@@ -269,6 +269,7 @@ static void count_entries(struct server *self, Trac__StatusReply *s)
 		SET(s, own_alarms, watch_count(t, WATCH_ALARM, self->settings->member));
 		SET(s, own_disputes, watch_count(t, WATCH_DISPUTE, self->settings->member));
 		SET(s, limbo, watch_count(t, WATCH_LIMBO, ""));
+		SET(s, own_limbo, watch_count(t, WATCH_LIMBO, self->settings->member));
 	}
 	txn_abort(t);
 	SET(s, entries, entries);
@@ -533,6 +534,20 @@ static void write_alarms(const struct server *self, struct txn *t, struct buffer
 	gauge(b, "tracd_alarms", "Alarms in all stored logs.", watch_count(t, WATCH_ALARM, ""));
 }
 
+static void write_contacts(const struct server *self, struct txn *t, struct buffer *b)
+{
+	write_format(b, "# HELP tracd_last_contact_seconds Unix time of the last contact with a "
+			"workshop, or else of its admission.\n"
+			"# TYPE tracd_last_contact_seconds gauge\n");
+	for (unsigned i = 0; i < registry_count(self->registry); i++) {
+		const struct member *m = registry_member(self->registry, i);
+		const int64_t since_ms = members_silent_since_ms(self, t, m);
+		if (since_ms > 0)
+			write_format(b, "tracd_last_contact_seconds{member=\"%s\"} %lld\n", m->name,
+				     (long long)(since_ms / 1000));
+	}
+}
+
 void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 {
 	struct gossip_status c;
@@ -545,8 +560,10 @@ void metrics_write(struct server *self, struct buffer *b, bool openmetrics)
 				   : log_size(t, log);
 		forked += fork_level(t, log) > 0;
 	}
-	if (t)
+	if (t) {
 		write_alarms(self, t, b);
+		write_contacts(self, t, b);
+	}
 	txn_abort(t);
 	gossip_read_status(replication_gossip(self->replication), &c);
 	server_check_health(self);

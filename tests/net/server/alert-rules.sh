@@ -35,6 +35,8 @@ up=up=1x130 hub=tracd_server=1x130 network=tracd_members=9x130 alone=tracd_links
 	scenario offline-workshop '' $up tracd_server=0x130 $network $alone
 	scenario first-node '' $up $hub tracd_members=1x130 $alone
 	scenario copy TracdSqlCopyOld $up tracd_sql_age_seconds=0+60x130
+	scenario silent TracdWorkshopSilent $up tracd_last_contact_seconds=-3000000x130
+	scenario in-touch '' $up tracd_last_contact_seconds=-2000000x130
 	scenario alert TracdNeedsAttention $up tracd_alerts_by_cause=1x130
 	scenario alarm TracdDeviceAlarm $up tracd_own_alarms=1x130
 	scenario fork TracdForkedLog $up 'tracd_forked_logs=0x60 1x70'
@@ -46,6 +48,7 @@ promtool test rules "$WORK/test.yml" || fail "the rules do not fire as expected"
 
 say "a hub serves these metrics, and the age of its copy raises an alert"
 make_authority
+make_node workshop alpha
 make_node hub occitanie --http 127.0.0.1:0
 echo 'sql = "dbname=tracd"' >>"$WORK/occitanie/tracd.conf"
 echo "1 $(date -d '1 hour ago' +%s)000 " >"$WORK/occitanie/sql.state"
