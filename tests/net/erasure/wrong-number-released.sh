@@ -26,8 +26,8 @@ BIN=$TODAY
 start lac
 assert_json '.devices == []' trac lac reassess --json
 
-say "the search of doc/erasure.md lists the device, and its history shows the number"
-pattern=$(sed -n "s/.*trac export events --as csv | grep -E '\(.*\)'$/\1/p" doc/erasure.md)
+say "the search of doc/UPGRADING.md lists the device, and its history shows the number"
+pattern=$(sed -n "s/.*trac export events --as csv | grep -E '\(.*\)'$/\1/p" doc/UPGRADING.md)
 changes=$(trac lac export events --as csv | grep -E "${pattern:?}" | cut -d , -f 4)
 [ "$changes" = "\"$pc\"" ] || fail "the search lists: $changes"
 prints 'data erased: medium: WD0000001' trac lac show --detail $pc || fail "no number is shown"
