@@ -111,9 +111,28 @@ static const char *preposition(const struct page *p, const char *territory)
 	return strcmp(territory, "R44") ? " en " : " dans le ";
 }
 
-static const char *territory_name(const struct choice *c, char out[64])
+static const char *chosen_name(const struct dashboard *d, char out[64])
 {
-	return *c->department ? place_title(c->department, out) : "France";
+	return territory_name(d->facts, d->choice.department, d->page->french, out);
+}
+
+/* The national target would dwarf the result of one region. */
+static void write_contribution(const struct dashboard *d)
+{
+	const struct page *p = d->page;
+	const struct told *t = &d->counts.goal.of[FACTS_GIVEN];
+	char text[NUMBER_ROOM];
+	if (!t->is)
+		return;
+	html_write(
+		p,
+		"<section><h2>%s</h2>\n<p><strong>%s</strong> %s</p>\n<small>%s</small></section>",
+		say(p, "Contribution à France Numérique Ensemble",
+		    "Contribution to France Numérique Ensemble"),
+		told_short(p, t, text),
+		t->is > 1 ? say(p, "appareils", "devices") : say(p, "appareil", "device"),
+		say(p, "Pour des ménages modestes, dans tout le réseau, de 2023 à 2027.",
+		    "For low-income households, in the whole network, from 2023 to 2027."));
 }
 
 static void write_goal(const struct dashboard *d)
@@ -149,15 +168,20 @@ static void write_hero(const struct dashboard *d)
 {
 	const struct page *p = d->page;
 	const struct choice *c = &d->choice;
+	const bool is_national = network_is_national(d->facts);
 	char place[64], number[NUMBER_ROOM];
 	unsigned count = 0;
 	for (uint32_t i = 0; i < d->facts->workshops; i++)
 		count += !*c->department
 			 || place_holds(c->department, d->facts->workshop[i].department);
-	html_write(p, "<div class=\"hero\"><div><h1>%s%s",
-		   say(p, "Le réemploi informatique", "Computer reuse"),
-		   preposition(p, c->department));
-	html_text(p, territory_name(c, place));
+	html_write(p, "<div class=\"hero\"><div><h1>%s",
+		   say(p, "Le réemploi informatique", "Computer reuse"));
+	if (*c->department || is_national) {
+		html_write(p, "%s", preposition(p, c->department));
+		html_text(p, chosen_name(d, place));
+	} else {
+		html_write(p, "%s", say(p, " dans notre réseau", " in our network"));
+	}
 	html_write(
 		p, "</h1>\n<p>%s %s</p></div>\n",
 		count > 1 ? html_number(p, count, number) : say(p, "Nos", "Our"),
@@ -167,8 +191,10 @@ static void write_hero(const struct dashboard *d)
 		    "workshops wipe and repair computers, give them to people who need them, and keep a "
 		    "signed record of each device."));
 	/* a workshop does not know the figures of the whole network */
-	if (!d->facts->own)
+	if (!d->facts->own && is_national)
 		write_goal(d);
+	else if (!d->facts->own)
+		write_contribution(d);
 	html_write(p, "</div>\n");
 }
 
@@ -231,6 +257,26 @@ static bool count_past(const struct dashboard *d, struct sums *out)
 	return sums_have_devices(out);
 }
 
+/* Returns true if a number is 0 although the period has other devices, and no report can change it
+ * soon. Such a number is not awaited. */
+static bool is_unrecorded(const struct dashboard *d, enum facts_number number)
+{
+	const struct counts *n = &d->counts;
+	const bool is_of_recipients = number < FACTS_HOUSEHOLDS || number == FACTS_OUT;
+	if (n->chosen.of[number].status != FIGURE_UNKNOWN || !sums_have_devices(&n->chosen)
+	    || d->facts->waiting || (is_of_recipients && n->chosen.unattributed))
+		return false;
+	return number >= FACTS_HOUSEHOLDS || n->told == n->first + n->months - 1;
+}
+
+static const char *figure_text(const struct dashboard *d, enum facts_number number,
+			       char out[NUMBER_ROOM])
+{
+	if (is_unrecorded(d, number))
+		return say(d->page, "aucun enregistré", "none recorded");
+	return told_short(d->page, &d->counts.chosen.of[number], out);
+}
+
 /* Returns whether the figures are compared with the year before. */
 static bool write_figures(const struct dashboard *d)
 {
@@ -256,7 +302,8 @@ static bool write_figures(const struct dashboard *d)
 			   !told_has_number(t)                              ? " class=\"words\""
 			   : t->is >= (told_is_exact(t) ? 1000000 : 100000) ? " class=\"long\""
 									    : "",
-			   told_short(p, t, text), say(p, key[i].french, key[i].english));
+			   figure_text(d, key[i].number, text),
+			   say(p, key[i].french, key[i].english));
 		if (key[i].number == FACTS_GIVEN && t->status == FIGURE_UNKNOWN && is_unpublished)
 			html_write(p, " <small>%s</small>",
 				   say(p, "publié le 10 du mois suivant",
@@ -310,7 +357,7 @@ static void write_period(const struct dashboard *d, bool has_past)
 	if (d->counts.by_quarter)
 		write_chip(d, c->period, d->counts.around, place_title(d->counts.around, text));
 	else if (*c->department)
-		write_chip(d, c->period, "", "France");
+		write_chip(d, c->period, "", territory_name(d->facts, "", p->french, text));
 	html_write(p, "<a href=\"#choose\">%s</a>\n</nav></div>\n",
 		   say(p, "Autre choix…", "Other…"));
 }
@@ -367,9 +414,9 @@ static void write_gaps(const struct dashboard *d)
 			p,
 			say(p,
 			    "<b>Remises sans département connu\u00a0: %s</b> dans tout le réseau. Elles "
-			    "ne comptent que dans les chiffres de la France.",
+			    "ne comptent dans aucune région.",
 			    "<b>Hand-overs with no known département: %s</b> in the whole network. They "
-			    "count only in the figures for France."),
+			    "count in no region."),
 			unplaced - d->counts.chosen.unattributed);
 }
 
@@ -426,16 +473,16 @@ static void write_others(const struct dashboard *d)
 	};
 	const struct page *p = d->page;
 	const char *title = say(p, "Autres chiffres", "Other figures");
+	char text[NUMBER_ROOM];
 	html_card(p, title);
 	write_table_begin(p, title);
 	html_write(p, "<th scope=\"col\">%s</th>", say(p, "Appareils", "Devices"));
 	write_table_column(p, say(p, "Nombre", "Number"));
 	write_table_body(p);
 	for (unsigned i = 0; i < sizeof other / sizeof *other; i++) {
-		html_write(p, "<tr><th scope=\"row\">%s</th>",
-			   say(p, other[i].french, other[i].english));
-		write_table_cell(p, &d->counts.chosen.of[other[i].number]);
-		html_write(p, "</tr>\n");
+		html_write(p, "<tr><th scope=\"row\">%s</th><td class=\"num\">%s</td></tr>\n",
+			   say(p, other[i].french, other[i].english),
+			   figure_text(d, other[i].number, text));
 	}
 	html_write(p, "</tbody></table></div>\n</section>\n");
 }
@@ -474,6 +521,14 @@ static void write_sources(const struct dashboard *d)
 			    "households, or hardly any other recipients, because they could be identified. "
 			    "A rounded lower bound may then replace it."),
 			g->threshold);
+	if (g->threshold > 1)
+		html_write(
+			p, " %s",
+			say(p,
+			    "Une fois l'année terminée, son total comprend aussi un compte arrondi de ce que "
+			    "ses mois et trimestres secrets omettaient. Il peut donc dépasser leur somme.",
+			    "Once a year has ended, its total also includes a rounded count of what its "
+			    "secret months and quarters left out. It can therefore exceed their sum."));
 	html_write(p, "</small></p>\n</section>\n");
 }
 
@@ -586,7 +641,7 @@ void page_home(const struct page *p, const struct facts_figures *g, const struct
 	d->facts = g;
 	d->choice = *c;
 	count(d);
-	snprintf(title, sizeof title, "%s, %s – %s", territory_name(&d->choice, place), d->period,
+	snprintf(title, sizeof title, "%s, %s – %s", chosen_name(d, place), d->period,
 		 say(p, "Chiffres du réemploi informatique", "Computer reuse figures"));
 	snprintf(arguments, sizeof arguments, "period=%s&department=%s&", c->period, c->department);
 	page_begin(p, title, TAB_FIGURES);
@@ -616,7 +671,7 @@ void dashboard_write_share(const struct page *p, const struct facts_figures *g)
 			       "%u%% of the devices handed over go to low-income households"),
 			   (unsigned)(part->is * 100 / all->is));
 		html_write(p, "</strong> <small>%s, %s, %s.</small></p></li>\n",
-			   territory_name(&d->choice, place),
+			   chosen_name(d, place),
 			   say(p, "tous dons confondus", "all gifts together"), d->period);
 	}
 	free(d);

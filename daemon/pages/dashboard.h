@@ -19,6 +19,13 @@ void dashboard_write_share(const struct page *p, const struct facts_figures *g);
 
 /* --- dashboard_text.c --- */
 
+/* Returns true if the network has workshops in several regions. */
+bool network_is_national(const struct facts_figures *g);
+/* Names a département or a region. For "", it names the network, which is "France" only if it is
+ * national. */
+const char *territory_name(const struct facts_figures *g, const char *territory, bool french,
+			   char out[64]);
+
 bool told_is_exact(const struct told *t);
 /* False if the number is secret or not yet known. */
 bool told_has_number(const struct told *t);

@@ -140,6 +140,13 @@ static bool is_split(const struct chart *c, unsigned month)
 	return told_is_exact(&month_at(c, month)->of[FACTS_GIVEN]);
 }
 
+/* Devices for recipients of any situation are striped in both colours, because a plain bar would
+ * seem to have no low-income household. A département has only such bars. */
+static const char *mixed_color(const struct chart *c)
+{
+	return c->counts.by_quarter ? "q3" : "mixed";
+}
+
 static void draw_month(const struct chart *c, unsigned month)
 {
 	const struct page *p = c->page;
@@ -151,11 +158,7 @@ static void draw_month(const struct chart *c, unsigned month)
 	const struct told *households = &month_at(c, month)->of[FACTS_GIVEN];
 	uint64_t low = told_has_number(households) ? households->is : 0;
 	low = low < given->is ? low : given->is;
-	draw_part(c, month,
-		  c->counts.by_quarter ? "q3"
-		  : is_split(c, month) ? "q2"
-				       : "other",
-		  low, given->is);
+	draw_part(c, month, is_split(c, month) ? "q2" : mixed_color(c), low, given->is);
 	draw_part(c, month, "q4", 0, low);
 	if (past && past->is)
 		html_write(p,
@@ -201,6 +204,10 @@ static void draw_chart(const struct chart *c)
 		say(p,
 		    "Appareils remis par mois. Les mêmes chiffres sont dans le tableau qui suit.",
 		    "Devices given by month. The following table has the same numbers."));
+	html_write(p,
+		   "<pattern id=\"mixed\" width=\"8\" height=\"8\" patternUnits=\"userSpaceOnUse\" "
+		   "patternTransform=\"rotate(45)\"><path d=\"M0 0h8v8H0z\"/>"
+		   "<path d=\"M0 0h4v8H0z\"/></pattern>\n");
 	for (uint64_t value = 0; value <= c->top; value += grid_step(c->top))
 		html_write(p, "<line x1=\"%.0f%%\" x2=\"100%%\" y1=\"%u\" y2=\"%u\"/>", c->left,
 			   y_of(c, value), y_of(c, value));
@@ -229,8 +236,10 @@ static void write_legend(const struct chart *c)
 		html_legend_item(p, "q2", say(p, "Autres bénéficiaires", "Other recipients"));
 	}
 	if (has_whole)
-		html_legend_item(p, c->counts.by_quarter ? "q3" : "other",
-				 say(p, "Tous publics", "All recipients"));
+		html_legend_item(p, mixed_color(c),
+				 c->counts.by_quarter ? say(p, "Tous publics", "All recipients")
+						      : say(p, "Répartition secrète ou inconnue",
+							    "Split secret or not known"));
 	if (c->has_past)
 		html_legend_item(p, "past", say(p, "Un an plus tôt", "A year earlier"));
 	if (has_bound)
@@ -295,6 +304,15 @@ static void write_quarters(const struct chart *c)
 	html_write(p, "</tbody></table></div>\n");
 }
 
+static bool has_secret_month(const struct chart *c)
+{
+	for (unsigned month = c->first; month_at(c, month); month++) {
+		if (month_at(c, month)->of[FACTS_GIVEN].status == FIGURE_SECRET)
+			return true;
+	}
+	return false;
+}
+
 void dashboard_chart(const struct dashboard *d)
 {
 	const struct page *p = d->page;
@@ -313,6 +331,14 @@ void dashboard_chart(const struct dashboard *d)
 	write_legend(c);
 	html_write(p, "</header>\n");
 	draw_chart(c);
+	if (!c->counts.by_quarter && has_secret_month(c))
+		html_write(
+			p, "<p><small>%s</small></p>\n",
+			say(p,
+			    "Un mois secret ne vaut pas zéro\u00a0: ses ménages modestes sont dans la partie "
+			    "rayée. Leur nombre est masqué pour que personne ne puisse être reconnu.",
+			    "A secret month is not zero: its low-income households are in the striped "
+			    "part. Their number is withheld so that nobody can be identified."));
 	html_write(p, "<details><summary>%s</summary>\n",
 		   say(p, "Voir les chiffres mois par mois", "See the figures month by month"));
 	write_months(c);

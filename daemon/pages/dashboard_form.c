@@ -75,11 +75,12 @@ void dashboard_form(const struct dashboard *d)
 {
 	const struct page *p = d->page;
 	const struct choice *c = &d->choice;
+	char name[64];
 	html_write(p, "<form id=\"choose\" class=\"card fields\" action=\"%s\">\n", p->root);
 	write_periods(p, c, d->counts.now);
 	html_write(p, "<label>%s\n<select name=\"department\">\n",
 		   say(p, "Territoire", "Territory"));
-	write_option(p, "", c->department, say(p, "Toute la France", "All of France"));
+	write_option(p, "", c->department, territory_name(d->facts, "", p->french, name));
 	for (unsigned i = 0; i < places_number(); i++) {
 		const char *region = place_at(i).region;
 		if (*region && !is_written(i, region))

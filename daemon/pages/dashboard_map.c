@@ -23,6 +23,7 @@ struct map {
 	const struct dashboard *dashboard;
 	/* The whole quarters of the period that are published, for the column of households. */
 	struct counts quarters;
+	bool has_households; /* The table has that column. */
 	unsigned count;
 	struct area area[PLACES_MAX]; /* the most devices first */
 	unsigned limits;
@@ -219,11 +220,24 @@ static void write_legend(const struct map *m)
 
 /* --- the table --- */
 
-static void write_cells(const struct dashboard *d, const struct sums *period,
-			const struct sums *quarters)
+/* Returns true if households are secret in some département, and counted in none. */
+static bool is_all_secret(const struct map *m)
 {
+	bool has_secret = false;
+	for (const struct area *a = m->area; a < m->area + m->count; a++) {
+		const struct told *t = &m->quarters.place[a->index].of[FACTS_GIVEN];
+		if (t->is)
+			return false;
+		has_secret |= t->status == FIGURE_SECRET;
+	}
+	return has_secret;
+}
+
+static void write_cells(const struct map *m, const struct sums *period, const struct sums *quarters)
+{
+	const struct dashboard *d = m->dashboard;
 	write_table_cell(d->page, &period->of[FACTS_OUT]);
-	if (d->counts.places_told)
+	if (m->has_households)
 		write_table_cell(d->page, &quarters->of[FACTS_GIVEN]);
 	html_write(d->page, "</tr>\n");
 }
@@ -236,7 +250,7 @@ static void write_rows(const struct map *m, const char *name, unsigned from, uns
 	write_table_begin(p, name);
 	html_write(p, "<th scope=\"col\">Département</th>");
 	write_table_column(p, say(p, "Remis", "Given"));
-	if (d->counts.places_told)
+	if (m->has_households)
 		write_table_column(p, say(p, "Ménages modestes", "Low-income households"));
 	write_table_body(p);
 	for (const struct area *a = m->area + from; a < m->area + to; a++) {
@@ -247,7 +261,7 @@ static void write_rows(const struct map *m, const char *name, unsigned from, uns
 								       : " aria-current=\"true\"");
 		html_text(p, a->place.name);
 		html_write(p, "</a></th>");
-		write_cells(d, a->sums, &m->quarters.place[a->index]);
+		write_cells(m, a->sums, &m->quarters.place[a->index]);
 	}
 	html_write(p, "</tbody>\n");
 }
@@ -262,12 +276,12 @@ static void write_total(const struct map *m)
 	if (!*n->around && n->elsewhere.of[FACTS_OUT].is) {
 		html_write(p, "<tr><th scope=\"row\">%s</th>",
 			   say(p, "Autre ou inconnu", "Other or unknown"));
-		write_cells(d, &n->elsewhere, &m->quarters.elsewhere);
+		write_cells(m, &n->elsewhere, &m->quarters.elsewhere);
 	}
 	html_write(p, "<tr><th scope=\"row\">");
-	html_text(p, *n->around ? place_title(n->around, place) : "France");
+	html_text(p, territory_name(d->facts, n->around, p->french, place));
 	html_write(p, "</th>");
-	write_cells(d, &n->chosen, &m->quarters.chosen);
+	write_cells(m, &n->chosen, &m->quarters.chosen);
 	html_write(p, "</tfoot>");
 }
 
@@ -285,7 +299,7 @@ static void write_table(const struct map *m)
 			 : say(p, "Les %u départements", "The %u départements"),
 		 shown);
 	html_card(p, text);
-	if (n->places_told && (n->places_told + 1 != n->first + n->months || n->first % 3))
+	if (m->has_households && (n->places_told + 1 != n->first + n->months || n->first % 3))
 		html_write(p, "<small>%s %s.</small>\n",
 			   say(p, "Ménages modestes\u00a0:", "Low-income households:"),
 			   period_phrase(p, m->quarters.first, n->places_told, text));
@@ -301,6 +315,14 @@ static void write_table(const struct map *m)
 		write_rows(m, text, shown, m->count);
 		html_write(p, "</table></div>\n</details>\n");
 	}
+	if (n->places_told && !m->has_households)
+		html_write(
+			p, "<p><small>%s</small></p>\n",
+			say(p,
+			    "Sur cette période, les ménages modestes ne sont pas publiés par département, "
+			    "car on pourrait les reconnaître.",
+			    "For this period, low-income households are not published by département, "
+			    "because they could be identified."));
 	html_write(p, "</section>\n");
 }
 
@@ -320,6 +342,7 @@ void dashboard_places(const struct dashboard *d)
 		counts_make(d->facts, &quarters, &m->quarters);
 	choose_areas(m);
 	choose_classes(m);
+	m->has_households = d->counts.places_told && !is_all_secret(m);
 	html_write(p, "<div class=\"cols\">\n");
 	html_card(p, say(p, "Appareils remis, par département", "Devices given, by département"));
 	html_write(p, "<small>%s, %s.</small>\n",

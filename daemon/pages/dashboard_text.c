@@ -4,6 +4,30 @@
 #include <stdio.h>
 #include <string.h>
 
+bool network_is_national(const struct facts_figures *g)
+{
+	const char *region = "";
+	for (uint32_t i = 0; i < g->workshops; i++) {
+		const int at = place_find(g->workshop[i].department);
+		if (at < 0)
+			continue;
+		if (*region && strcmp(region, place_at((unsigned)at).region) != 0)
+			return true;
+		region = place_at((unsigned)at).region;
+	}
+	return false;
+}
+
+const char *territory_name(const struct facts_figures *g, const char *territory, bool french,
+			   char out[64])
+{
+	if (*territory)
+		return place_title(territory, out);
+	if (network_is_national(g))
+		return "France";
+	return french ? "Tout le réseau" : "The whole network";
+}
+
 bool told_is_exact(const struct told *t)
 {
 	return t->status == FIGURE_EXACT;

@@ -150,10 +150,10 @@ static void write_statuses(const struct page *p)
 		  "households, or too few other recipients." },
 		{ "Case vide, au statut «\u00a0secret\u00a0»", "Empty cell with the status \"secret\"",
 		  "Le nombre n'est jamais publié à ce niveau, quelle que soit sa valeur. Les appareils partis "
-		  "sans effacement enregistré ne sont publiés que pour la France entière, et les ménages "
+		  "sans effacement enregistré ne sont publiés que pour tout le réseau, et les ménages "
 		  "modestes d'un département ne sont pas publiés par mois.",
 		  "The number is never published at this level, whatever its value. Devices that left without "
-		  "a recorded wipe are published only for the whole of France, and a département's "
+		  "a recorded wipe are published only for the whole network, and a département's "
 		  "low-income households are not published by month." },
 	};
 	html_card(p, say(p, "Comment lire un chiffre", "How to read a figure"));

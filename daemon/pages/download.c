@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "daemon/pages/dashboard.h"
+
 /* What a file is made from. */
 struct download {
 	const struct page *p;
@@ -105,7 +107,7 @@ static void csv_chosen(const struct download *d, const char *territory)
 	char place[64], day[NUMBER_ROOM];
 	struct buffer *out = d->p->out;
 	write_format(out, "%c%s%c\"%s\"%c", between, *d->c->period ? d->c->period : "2023/", between,
-		     *territory ? place_title(territory, place) : "France", between);
+		     territory_name(d->g, territory, is_french(d), place), between);
 	write_format(out, "%s%c", html_iso_day(d->g->made_ms, day), between);
 	write_quoted(out, d->p->site, '"');
 }

@@ -86,11 +86,11 @@ static const struct about {
 	  "^(pays|region|departement|inconnu)$", "departement" },
 	{ "territoire_code", "string", "Code du territoire",
 	  "Code INSEE du département : celui du "
-	  "bénéficiaire pour ce qui est remis, sinon celui de l'atelier ; R76 : la région 76 ; FR : France entière ; "
+	  "bénéficiaire pour ce qui est remis, sinon celui de l'atelier ; R76 : la région 76 ; FR : tout le réseau ; "
 	  "ND : non renseigné.",
 	  CODE_FORM, "31" },
 	{ "territoire_nom", "string", "Territoire", "Nom du territoire.", NULL, "Haute-Garonne" },
-	{ "region_nom", "string", "Région", "Région du département ; vide pour la France entière.",
+	{ "region_nom", "string", "Région", "Région du département ; vide pour tout le réseau.",
 	  NULL, "Occitanie" },
 	{ "ateliers_declarants", "integer", "Ateliers déclarants",
 	  "Ateliers du territoire qui ont au moins un "
@@ -102,7 +102,7 @@ static const struct about {
 	  "Licence Ouverte 2.0" },
 	{ "region_code", "string", "Code de la région",
 	  "Code INSEE de la région du département ; vide pour "
-	  "la France entière.",
+	  "tout le réseau.",
 	  "^[0-9]{2}$", "76" },
 };
 #define ABOUT_COUNT (sizeof about / sizeof *about)
@@ -156,7 +156,7 @@ static json_t *about_field(const struct about *a)
 static const char *place_text(const struct published *of)
 {
 	if (of == &published_figure[PUBLISHED_DATA_LEFT])
-		return "Seulement pour la France entière.";
+		return "Seulement pour tout le réseau.";
 	if (of < published_figure + HOUSEHOLD_NUMBERS)
 		return "Par région du bénéficiaire et par mois, ou par département et par trimestre ; vide : "
 		       "pas publié ainsi, ou pas encore ; secret : masqué par le secret statistique.";
@@ -361,7 +361,7 @@ static void add_source(const struct publishing *p, struct book *s)
 	snprintf(small, sizeof small, "Chiffre masqué pour protéger les ménages (seuil : %u), ou "
 		 "jamais publié à ce niveau si la case est vide", p->threshold);
 	book_row(s, (const char *[]){ "Période", period });
-	book_row(s, (const char *[]){ "Territoire", "France, par région et département" });
+	book_row(s, (const char *[]){ "Territoire", "Tout le réseau, par région et département" });
 	book_date(s, "État des journaux", p->counted);
 	book_row(s, (const char *[]){ "Source", source });
 	book_row(s, (const char *[]){ "Licence", PUBLISH_LICENCE });
@@ -426,16 +426,17 @@ static const char head[] =
 	"| --- | --- |\n"
 	"| exact | tout ce que les ateliers ont enregistré est compté |\n"
 	"| at_least (au moins) | le vrai nombre peut être plus élevé |\n"
-	"| unknown (pas encore connu) | le chiffre n'est pas encore disponible ; la case est vide |\n"
+	"| unknown (pas encore connu) | rien n'est compté, mais des données manquent ; la case est vide |\n"
 	"| secret, avec « secret » dans la case | le chiffre est masqué pour protéger les ménages |\n"
 	"| secret, avec une case vide | le chiffre n'est jamais publié à ce niveau |\n\n"
-	"Quelle que soit sa valeur, la colonne partis_avec_donnees n'est publiée que pour la France\n"
-	"entière : elle a le statut secret dans tous les autres territoires. De même, les chiffres des\n"
+	"Quelle que soit sa valeur, la colonne partis_avec_donnees n'est publiée que pour tout le\n"
+	"réseau : elle a le statut secret dans tous les autres territoires. De même, les chiffres des\n"
 	"ménages modestes d'un département ne sont jamais publiés par mois.\n\n"
 	"Le 3 du mois qui suit une remise, l'atelier déclare le département et le public du bénéficiaire.\n"
 	"La colonne " UNATTRIBUTED_NAME " compte les remises qui attendent cette déclaration.\n"
 	"Un chiffre est un minimum si de telles remises peuvent s'y ajouter, ou si un atelier du\n"
-	"territoire n'a rien enregistré depuis plus de 31 jours.\n\n";
+	"territoire n'a rien enregistré depuis plus de 31 jours. Le nombre de ménages modestes est aussi\n"
+	"un minimum si la situation d'un bénéficiaire n'est pas renseignée.\n\n";
 
 static const char secrecy[] =
 	"## Chiffres masqués\n\n"
@@ -444,11 +445,13 @@ static const char secrecy[] =
 	"- quand moins de %u appareils ont été remis à des ménages modestes ;\n"
 	"- quand presque tous les appareils ont été remis à des ménages modestes ;\n"
 	"- quand elles permettraient de calculer un autre chiffre masqué.\n\n"
-	"Ces chiffres sont publiés le 10 du mois suivant : par mois pour la France et les régions, par\n"
+	"Ces chiffres sont publiés le 10 du mois suivant : par mois pour le réseau et les régions, par\n"
 	"trimestre pour les départements. Les remises déclarées en retard ne sont ajoutées que lorsqu'elles\n"
 	"sont assez nombreuses. Les pages publiques du hub affichent les mêmes chiffres.\n\n"
-	"Le total de la France est protégé lui aussi. Il est masqué quand il est petit. Quand presque tous\n"
-	"les bénéficiaires sont modestes, il est remplacé par un minimum arrondi (statut at_least).\n\n";
+	"Le total du réseau est protégé lui aussi. Il est masqué quand il est petit. Quand presque tous\n"
+	"les bénéficiaires sont modestes, il est remplacé par un minimum arrondi (statut at_least).\n\n"
+	"Une fois l'année terminée, son total comprend aussi un compte arrondi de ce que ses mois et\n"
+	"trimestres secrets omettaient. Il peut donc dépasser leur somme.\n\n";
 
 static const char tail[] =
 	"\n"

@@ -37,12 +37,12 @@ set_date 2028-04-15
 for node in authority hub new old; do BIN=${programs[$node]:-$TODAY} start $node; done
 wait_for 60 "the hub counts 8 households, 4 of them for the goal" counts hub '[8, 4]'
 
-say "the dashboard compares the same four with the goal"
+say "the dashboard shows the same four as the contribution to the goal"
 for node in new old hub authority; do stop $node; done
 set_date 2028-05-15
 for node in authority hub; do start $node; done
 has_goal() {
-	visit "http://127.0.0.1:$(field hub http_port)/" | grep -A 1 'Objectif national' |
+	visit "http://127.0.0.1:$(field hub http_port)/" | grep -A 1 'Contribution à France' |
 		grep -E '<strong>(au moins.*)?4</strong>'
 }
 wait_for 240 "the goal's number" has_goal

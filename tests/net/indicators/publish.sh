@@ -66,7 +66,7 @@ grep -q "^$last-03,.*,76,[a-z]" "$out/year/indicateurs.csv" || fail "no code of 
 tests/lib/book.py "$out/year/tableur.xlsx" >"$WORK/said"
 for text in 'sheets: Chiffres, Colonnes, Source' 'filtered: Chiffres, Colonnes' \
 	"row: mars $last | $last-03-01 | $last-03-31 | '31' | Haute-Garonne" \
-	"Période | janvier $last à décembre $last" 'Territoire | France, par région et département'; do
+	"Période | janvier $last à décembre $last" 'Territoire | Tout le réseau, par région et département'; do
 	grep -qF "$text" "$WORK/said" || fail "the workbook has no \"$text\": $(head -50 "$WORK/said")"
 done
 

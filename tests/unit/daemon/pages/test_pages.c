@@ -445,9 +445,16 @@ static void the_dashboard_opens_on_its_region_and_year(void **state)
 	/* December is not over, so the years cannot be compared */
 	assert_null(strstr(dashboard(&g, "period=2026&department=R76"), "%</b>"));
 	/* these addresses mean what they always did */
-	assert_non_null(strstr(dashboard(&g, "period=&department="), "<title>France, depuis 2023"));
-	assert_non_null(strstr(dashboard(&g, "period=2025"), "<title>France, en 2025"));
+	assert_non_null(
+		strstr(dashboard(&g, "period=&department="), "<title>Tout le réseau, depuis 2023"));
+	assert_non_null(strstr(dashboard(&g, "period=2025"), "<title>Tout le réseau, en 2025"));
+	page = dashboard(&g, "department=&lang=en");
+	assert_non_null(strstr(page, "<h1>Computer reuse in our network</h1>"));
+	assert_non_null(strstr(page, "Contribution to France Numérique Ensemble"));
+	assert_null(strstr(page, ">France<"));
+	assert_null(strstr(page, "<progress"));
 	memcpy(g.workshop[0].department, "59", 2);
+	assert_non_null(strstr(dashboard(&g, "lang=en"), "<progress"));
 	assert_non_null(strstr(dashboard(&g, "lang=en"), "<h1>Computer reuse in France</h1>"));
 	memcpy(g.region, "R32", 3);
 	assert_non_null(strstr(dashboard(&g, NULL), "dans les Hauts-de-France</h1>"));
@@ -467,7 +474,7 @@ static void the_dashboard_opens_where_the_first_hand_overs_are(void **state)
 	assert_non_null(strstr(dashboard(&g, "lang=en"), "<title>Occitanie, from January"));
 	g.count = 2;
 	const char *page = dashboard(&g, "lang=en");
-	assert_non_null(strstr(page, "<title>France, since 2023"));
+	assert_non_null(strstr(page, "<title>The whole network, since 2023"));
 	assert_non_null(strstr(page, "<strong>3</strong> given to recipients"));
 	assert_null(strstr(page, "Devices given, by département"));
 	g.count = 3;
@@ -564,7 +571,7 @@ static void a_small_network_keeps_its_headline(void **state)
 	tell(&g, &now);
 	const char *page = dashboard(&g, NULL);
 	assert_non_null(strstr(page, "<strong>≥\u00a035</strong> à des ménages modestes"));
-	assert_non_null(strstr(page, "<strong>≥\u00a035</strong> sur 2\u00a0millions"));
+	assert_non_null(strstr(page, "<strong>≥\u00a035</strong> appareils"));
 	assert_non_null(strstr(dashboard(&g, "period=2026-02"), ">secret</strong> à des ménages"));
 	free(g.row);
 }
