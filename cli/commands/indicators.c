@@ -16,6 +16,7 @@
 #include "cli/core/output/text.h"
 #include "cli/render/completeness.h"
 #include "cli/render/indicator_options.h"
+#include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "proto/counting/counting.h"
@@ -28,35 +29,13 @@
 static void print_horizon(struct context *c, const struct indicator_table *a)
 {
 	const Trac__IndicatorReply *r = a->reply;
-	char n[3][NUMBER_TEXT], when[TIME_TEXT];
+	char n[2][NUMBER_TEXT], when[TIME_TEXT];
 	fprintf(c->out, _("\ncomputed on %s; log entries: %s; logs: %s\n"),
 		time_text(r->computed_ms, clock_zone(r->computed_ms), c->french, when),
 		number_text(a->entries, c->french, n[0]), number_text(a->logs, c->french, n[1]));
-	if (a->missing)
-		fprintf(c->out, _("entries not counted, because this node has not received them: "
-				  "%s\n"),
-			number_text(a->missing, c->french, n[2]));
-	if (a->unattributed > r->all_unattributed)
-		wrap_format(c->out, _("hand-overs whose recipient category this node does not know "
-				      "(missing from the indicators about households): %s\n"),
-			    number_text(a->unattributed, c->french, n[2]));
-	if (r->all_unattributed)
-		wrap_format(c->out, _("hand-overs for which this node lacks the recipient's "
-				      "département and category: %s\n"
-				      "  (workshops send these details only to hubs, on the 3rd of "
-				      "each month, for past months)\n"),
-			    number_text(r->all_unattributed, c->french, n[2]));
-	if (r->any_silent)
-		wrap_format(c->out, _("a workshop has recorded nothing for over 31 days, or its log has "
-				      "forked, so sums may be incomplete: see trac workshops and "
-				      "trac evidence\n"));
-	if (r->large)
-		wrap_format(c->out, _("devices that are left out, because they have too many events: "
-				      "%s (see trac status)\n"),
-			    number_text(r->large, c->french, n[2]));
-	fprintf(c->out, _("workshops that have recorded something: %u of %u\n"),
-		(unsigned)r->reporting, (unsigned)r->known);
-	summary_print_awaited(c, &a->message, r);
+	if (r->reporting < r->known)
+		fprintf(c->out, _("workshops that have recorded something: %u of %u\n"),
+			(unsigned)r->reporting, (unsigned)r->known);
 }
 
 /* A single figure is named once, above its table. */
@@ -111,29 +90,35 @@ static void table_figure(struct text_table *t, const struct indicator_table *a,
 static int indicators_table(struct context *c, const struct indicator_table *a, struct fault *f)
 {
 	const bool single = is_single(a);
+	/* Scripts may read the list, so only a terminal gets the shorter one. */
+	const bool is_short = screen_columns(c->out) > 0 && !a->request.name_count &&
+			      !a->request.budget;
 	struct text_table t;
 	if (single)
 		fprintf(c->out, "%s  %s\n\n", a->shown->id,
 			c->french ? a->shown->label_fr : a->shown->label);
 	table_start(&t);
 	table_columns(&t, a, single);
-	for (unsigned i = 0; i < a->count; i++)
-		table_figure(&t, a, &a->shown[i], single, c->french);
-	if (table_print(&t, c->out, f) < 0)
+	for (const struct shown *s = a->shown; s < a->shown + a->count; s++) {
+		if (!is_short || !(summary_left_out_of(s->id) || summary_is_unrecorded(s)))
+			table_figure(&t, a, s, single, c->french);
+	}
+	if (table_print(&t, c->out, f) < 0 || summary_print_gaps(c, a, f) < 0)
 		return -1;
 	print_horizon(c, a);
+	if (is_short)
+		wrap_format(c->out, "\n%s\n",
+			    _("Indicators for which nothing is recorded are omitted. To see what an "
+			      "indicator leaves out, run trac indicators explain INDICATOR."));
 	return 0;
 }
 
 static int indicators_summary(struct context *c, const struct indicator_table *a, struct fault *f)
 {
-	if (summary_print(c, a, f) < 0)
+	if (summary_print(c, a, f) < 0 || summary_print_gaps(c, a, f) < 0)
 		return -1;
 	print_horizon(c, a);
-	if (a->asked.dimension_count > 0)
-		fprintf(c->out, "\n%s\n", _("For all indicators, add --all."));
-	else
-		fprintf(c->out, _("\nFor all %u indicators, add --all.\n"), a->count);
+	fprintf(c->out, "\n%s\n", _("For all indicators, add --all."));
 	return 0;
 }
 
@@ -335,7 +320,7 @@ static bool prefers_all(const struct arguments *a)
 
 static const struct option_row option[] = {
 	ASKED_OPTIONS,
-	{ "all", 0, NULL, false, N_("print every indicator; a terminal otherwise gets a summary") },
+	{ "all", 0, NULL, false, N_("print every indicator that has data; a terminal otherwise gets a summary") },
 	{ "by", 0, "GROUP", false,
 	  N_("group the results. For periods, use month, quarter or year. For places, use "
 	     "department or region. For workshops, use structure. For devices, use type, origin or "

@@ -179,7 +179,7 @@ static void print_figure(struct context *c, const struct explained *e)
 	const char *label = c->french ? s->label_fr : s->label;
 	shown_parts(s, c->french, parts);
 	shown_value(s, c->french, value);
-	if (e->count == 0 && s->status == FIGURE_EXACT)
+	if (e->count == 0 && (s->status == FIGURE_EXACT || shown_is_blank(s)))
 		snprintf(text, sizeof text, _("%s: nothing was counted"), label);
 	else
 		snprintf(text, sizeof text, *parts ? "%s = %s (%s)" : "%s = %s", label, value, parts);
@@ -187,6 +187,34 @@ static void print_figure(struct context *c, const struct explained *e)
 	said_print(c->out, "", text);
 	if (s->due_ms)
 		summary_print_due(c, s->due_ms);
+}
+
+/* Prints the indicators that count what this one leaves out, unless they are 0. */
+static int print_left_out(struct context *c, const Trac__IndicatorRequest *asked, const char *id,
+			  struct fault *f)
+{
+	Trac__IndicatorRequest q = *asked;
+	char *names[INDICATOR_NAMES_MAX], value[NUMBER_TEXT];
+	q.figure = names;
+	q.n_figure = 0;
+	for (const struct figure *g = figures; g->id; g++) {
+		const char *of = summary_left_out_of(g->id);
+		if (of && !strcmp(of, id))
+			names[q.n_figure++] = (char *)g->id;
+	}
+	if (!q.n_figure)
+		return 0;
+	Trac__Reply *r = indicators_ask(c->home, &q, f);
+	if (!r)
+		return -1;
+	for (size_t i = 0; i < r->indicators->n_figure; i++) {
+		const struct shown s = shown_row(r->indicators, i);
+		if (s.numerator)
+			wrap_format(c->out, "%s  %s = %s\n", s.id, c->french ? s.label_fr : s.label,
+				    shown_value(&s, c->french, value));
+	}
+	unpack_free(r);
+	return 0;
 }
 
 static void print_end(struct context *c, const struct explained *e)
@@ -248,7 +276,8 @@ static int print_json(struct context *c, const struct explained *e, struct rows 
 }
 
 static int explained_print(struct context *c, const struct arguments *a,
-			   const struct explained *e, struct fault *f)
+			   const Trac__IndicatorRequest *asked, const struct explained *e,
+			   struct fault *f)
 {
 	struct rows r;
 	rows_start(&r, c, a);
@@ -259,6 +288,10 @@ static int explained_print(struct context *c, const struct arguments *a,
 	const bool csv = r.as == ROWS_CSV;
 	if (!csv)
 		print_figure(c, e);
+	if (!csv && print_left_out(c, asked, e->figure.id, f) < 0) {
+		json_decref(rows_json(&r));
+		return -1;
+	}
 	fputs(csv || !e->count ? "" : "\n", c->out);
 	if (rows_print(&r, c->out, f) < 0)
 		return -1;
@@ -291,9 +324,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	int rc = horizon_ask(&selected, true, &q, &horizon, f);
 	if (rc == 0)
 		rc = explain_ask(c, &q, &e, f);
-	buffer_clear(&horizon);
 	if (rc == 0)
-		rc = explained_print(c, a, &e, f);
+		rc = explained_print(c, a, &q, &e, f);
+	buffer_clear(&horizon);
 	explained_clear(&e);
 	return rc;
 }

@@ -11,6 +11,9 @@
 #include "cli/terminal/wrap.h"
 #include "proto/calendar/commune.h"
 
+#define WORKSHOPS_NAMED_MAX 15
+#define GAP_LINE_MAX 4096
+
 /* A subset is indented below its total. A row with advice is a problem unless its value is 0. */
 static const struct {
 	const char *id;
@@ -182,7 +185,32 @@ int summary_print(struct context *c, const struct indicator_table *table, struct
 					    : print_totals(c, table->shown, table->count, f);
 }
 
-/* --- numbers that are not yet known --- */
+/* --- the rows that a terminal omits from the full list --- */
+
+static const struct {
+	const char *id, *of;
+} left_out[] = {
+	{ "I02xd", "I02" }, { "I02xf", "I02" },  { "I03xr", "I03" }, { "I03xt", "I03" },
+	{ "I03xp", "I03" }, { "I03qu", "I03q" }, { "I09u", "I09" },  { "I26u", "I26" },
+};
+
+const char *summary_left_out_of(const char *id)
+{
+	for (size_t i = 0; i < sizeof left_out / sizeof *left_out; i++) {
+		if (!strcmp(left_out[i].id, id))
+			return left_out[i].of;
+	}
+	return NULL;
+}
+
+bool summary_is_unrecorded(const struct shown *row)
+{
+	const unsigned optional = 1u << COUNT_COST | 1u << COUNT_TRAINING;
+	const struct figure *g = figure_find(row->id);
+	return g && !row->numerator && (shown_is_blank(row) || !(figure_source(g) & ~optional));
+}
+
+/* --- why numbers are not exact --- */
 
 static bool is_yearly(Trac__GroupBy by)
 {
@@ -200,42 +228,167 @@ static bool awaits_yearly_report(const Trac__IndicatorRequest *q, const Trac__In
 	return needs && lacks;
 }
 
+static void print_send_advice(struct context *c)
+{
+	wrap_format(
+		c->out, "%s\n",
+		_("Once a month, a workshop can send its totals sooner with: trac indicators send"));
+}
+
 void summary_print_due(struct context *c, int64_t due_ms)
 {
 	char day[TIME_TEXT];
 	wrap_format(c->out, _("The missing totals of households are due by %s."),
 		    date_text(due_ms, 0, c->french, day));
-	wrap_format(c->out, "\n%s\n",
-		    _("Once a month, a workshop can send them sooner with: trac indicators send"));
+	fputc('\n', c->out);
+	print_send_advice(c);
 }
 
-void summary_print_awaited(struct context *c, const Trac__IndicatorRequest *q,
-			   const Trac__IndicatorReply *r)
+/* The workshop that may lower I03 the most comes first. Awaited reports need no action. */
+static int compare_gaps(const void *left, const void *right)
 {
-	char day[TIME_TEXT];
-	bool is_exact = true;
-	for (size_t i = 0; i < r->n_status; i++)
-		is_exact &= r->status[i] == FIGURE_EXACT;
-	if (is_exact || r->is_workshop || q->has_at)
+	const struct workshop_gaps *a = left, *b = right;
+	const uint64_t x[] = { a->overdue + a->unspecified + a->withdrawn, a->silent_days,
+			       a->is_incomplete, a->awaited };
+	const uint64_t y[] = { b->overdue + b->unspecified + b->withdrawn, b->silent_days,
+			       b->is_incomplete, b->awaited };
+	for (size_t i = 0; i < sizeof x / sizeof *x; i++) {
+		if (x[i] != y[i])
+			return x[i] < y[i] ? 1 : -1;
+	}
+	return (a->row > b->row) - (a->row < b->row);
+}
+
+static bool is_selected(const Trac__IndicatorRequest *q, const Trac__Member *m)
+{
+	char department[4];
+	commune_department(m->commune ? m->commune : "", department);
+	return (!q->structure || !strcmp(q->structure, m->name))
+	       && (!q->territory || area_contains(q->territory, department));
+}
+
+/* Returns true if a row is inexact, and may be so because of households. */
+static bool lacks_households(const struct indicator_table *t)
+{
+	for (const struct shown *s = t->shown; s < t->shown + t->count; s++) {
+		const struct figure *g = s->status == FIGURE_EXACT ? NULL : figure_find(s->id);
+		if (g && (stated_only(g) || s->unattributed || s->withdrawn))
+			return true;
+	}
+	return t->unattributed > 0; /* An answer from a hub omits the rows that may still grow. */
+}
+
+static void print_workshop(struct context *c, const Trac__Member *m, const char *reasons)
+{
+	struct buffer line = { .max = GAP_LINE_MAX };
+	write_format(&line, "- %s", safe(m->title && *m->title ? m->title : m->name));
+	if (m->title && *m->title)
+		write_format(&line, " (%s)", safe(m->name));
+	write_format(&line, "%s%s", _(": "), reasons);
+	wrap_print(c->out, text_end(&line), 0, 2);
+	buffer_clear(&line);
+}
+
+static void write_reasons(const struct indicator_table *t, const struct workshop_gaps *w,
+			  bool french, struct buffer *out)
+{
+	char day[TIME_TEXT], number[NUMBER_TEXT];
+	gaps_write(w, french, out);
+	if (!w->awaited)
 		return;
-	if (awaits_yearly_report(q, r)) {
+	unsigned month = report_month_at(t->reply->computed_ms);
+	if (t->message.to && month_read(t->message.to) < month)
+		month = month_read(t->message.to);
+	const int64_t due_ms = report_due_ms(month);
+	write_format(out, "%s", out->used ? "; " : "");
+	write_format(out,
+		     dngettext("trac", "%s recent hand-over awaits the totals due by %s",
+			       "%s recent hand-overs await the totals due by %s", w->awaited),
+		     number_text(w->awaited, french, number), date_text(due_ms, 0, french, day));
+}
+
+static void print_workshops(struct context *c, const struct indicator_table *t,
+			    struct gap_list *list)
+{
+	const bool has_households = lacks_households(t);
+	struct buffer reasons = { .max = GAP_LINE_MAX };
+	unsigned count = 0;
+	bool is_overdue = false, is_awaited = false;
+	for (struct workshop_gaps *w = list->at; !has_households && w < list->at + list->count; w++)
+		w->overdue = w->awaited = w->unspecified = w->withdrawn = 0;
+	qsort(list->at, list->count, sizeof *list->at, compare_gaps);
+	for (const struct workshop_gaps *w = list->at; w < list->at + list->count; w++) {
+		buffer_reset(&reasons);
+		if (w->row->member && is_selected(&t->message, w->row->member))
+			write_reasons(t, w, c->french, &reasons);
+		if (!reasons.used)
+			continue;
+		if (count++ == 0)
+			wrap_format(
+				c->out, "\n%s\n",
+				_("Some numbers are not exact, because data of these workshops is missing:"));
+		if (count <= WORKSHOPS_NAMED_MAX)
+			print_workshop(c, w->row->member, text_end(&reasons));
+		is_overdue |= w->overdue > 0;
+		is_awaited |= w->awaited > 0;
+	}
+	if (count > WORKSHOPS_NAMED_MAX)
+		wrap_format(c->out,
+			    _("- and %u more: select a region, or run trac workshops all\n"),
+			    count - WORKSHOPS_NAMED_MAX);
+	if (is_overdue)
+		wrap_format(
+			c->out, "%s\n",
+			_("To get missing totals, ask the workshop to complete what trac stock --step "
+			  "incomplete lists, and then to run trac indicators send."));
+	else if (is_awaited)
+		print_send_advice(c);
+	buffer_clear(&reasons);
+}
+
+/* Prints the reasons that no workshop can remove. */
+static void print_other_reasons(struct context *c, const struct indicator_table *t,
+				bool has_reports)
+{
+	const Trac__IndicatorReply *r = t->reply;
+	char text[NUMBER_TEXT], day[TIME_TEXT];
+	if (r->large)
+		wrap_format(c->out,
+			    _("\nDevices that are left out, because they have too many events: "
+			      "%s (see trac status)\n"),
+			    number_text(r->large, c->french, text));
+	if (!lacks_households(t))
+		return;
+	if (!has_reports && r->all_unattributed)
+		wrap_format(c->out, "\n%s\n",
+			    _("Only hubs know the households of all workshops. For those of this "
+			      "workshop, add --member and its name."));
+	else if (awaits_yearly_report(&t->message, r))
 		wrap_format(c->out, "\n%s\n",
 			    _("Workshops report households by type of device, type of donor and "
 			      "origin only for whole years, on 3 January."));
-	} else if (r->awaited_workshops) {
-		wrap_format(
-			c->out,
-			dngettext("trac",
-				  "\n%u workshop has not reported all its households yet.\n",
-				  "\n%u workshops have not reported all their households yet.\n",
-				  r->awaited_workshops),
-			(unsigned)r->awaited_workshops);
-		summary_print_due(c, r->reports_due_ms);
-	} else if (r->has_early_report) {
+	else if (r->has_early_report)
 		wrap_format(c->out,
 			    _("\nThis month is not over, so its households are a lower bound. The "
 			      "full reports are due on %s.\n"),
 			    date_text(report_due_ms(report_month_at(r->computed_ms)), 0, c->french,
 				      day));
+}
+
+int summary_print_gaps(struct context *c, const struct indicator_table *table, struct fault *f)
+{
+	struct gap_list list;
+	bool is_complete = !table->missing && !table->unattributed && !table->reply->any_silent
+			   && !table->reply->large;
+	for (unsigned i = 0; i < table->count; i++)
+		is_complete &= table->shown[i].status == FIGURE_EXACT;
+	if (is_complete)
+		return 0;
+	const int rc = gaps_query(table->request.home, &table->message, &list, f);
+	if (rc == 0) {
+		print_workshops(c, table, &list);
+		print_other_reasons(c, table, list.has_reports);
 	}
+	gaps_clear(&list);
+	return rc;
 }

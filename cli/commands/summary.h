@@ -10,9 +10,12 @@ bool summary_is_wanted(const struct context *c, const struct arguments *a,
 		       const struct indicator_table *table);
 /* Prints the selection and the main indicators. A grouped table gets one line for each group. */
 int summary_print(struct context *c, const struct indicator_table *table, struct fault *f);
-/* Prints when the numbers that await the workshops' reports will be known. */
-void summary_print_awaited(struct context *c, const Trac__IndicatorRequest *q,
-			   const Trac__IndicatorReply *r);
+/* For a row such as "Left out of I03: ...", returns that indicator. Otherwise returns NULL. */
+const char *summary_left_out_of(const char *id);
+/* Returns true if nothing has been recorded for an indicator of the selection. */
+bool summary_is_unrecorded(const struct shown *row);
+/* Prints one line for each workshop that makes a number of the table inexact. */
+int summary_print_gaps(struct context *c, const struct indicator_table *table, struct fault *f);
 /* Prints the day on which the monthly reports are due, and how to get them sooner. */
 void summary_print_due(struct context *c, int64_t due_ms);
 

@@ -89,9 +89,8 @@ static int add_logs(struct indicator_task *task, struct ledger *ledger, struct a
 /* Released nodes refuse a reply with these fields, so only trac gets them. */
 static void add_awaited(const struct evaluation *e, Trac__IndicatorReply *r)
 {
-	r->has_reports_due_ms = r->has_awaited_workshops = e->awaited.workshops > 0;
-	r->reports_due_ms = e->awaited.due_ms;
-	r->awaited_workshops = e->awaited.workshops;
+	r->has_reports_due_ms = e->due_ms > 0;
+	r->reports_due_ms = e->due_ms;
 	r->has_has_early_report = r->has_early_report = e->open.is_unfinished;
 }
 

@@ -144,11 +144,10 @@ void backlog_add_workshop(struct backlog *b, const char *structure, const char *
 			  int64_t last_ms, int64_t now_ms)
 {
 	struct backlog_item key = { .counts.is_silent = true };
-	struct civil last;
 	if (last_ms <= 0 || last_ms > now_ms - BACKLOG_SILENT_MS)
 		return;
-	civil_from_ms(last_ms, 0, &last);
-	key.month = (uint16_t)(last.year * 12 + last.month); /* the month after */
+	/* The rest of that month may be missing too. */
+	key.month = (uint16_t)report_month_at(last_ms);
 	memcpy(key.department, department, strnlen(department, sizeof key.department - 1));
 	memcpy(key.structure, structure, strnlen(structure, sizeof key.structure - 1));
 	find_or_add(b, &key);
@@ -223,21 +222,18 @@ struct backlog_counts backlog_select(const struct backlog *b, const struct backl
 	return all;
 }
 
-struct awaited_reports backlog_find_awaited(const struct backlog *b,
-					    const struct backlog_scope *scope, int64_t now_ms)
+int64_t backlog_due_ms(const struct backlog *b, const struct backlog_scope *scope, int64_t now_ms)
 {
-	struct hashtable workshops = { 0 };
-	unsigned last = report_last_due_month(now_ms) + 1;
+	const unsigned last_due = report_last_due_month(now_ms);
+	unsigned last = 0;
 	for (const struct backlog_item *at = b->item; at && at < b->item + b->count; at++) {
 		if ((!at->counts.unattributed && !at->counts.withdrawn) || !is_selected(at, scope))
 			continue;
+		if (at->month <= last_due)
+			return 0;
 		last = at->month > last ? at->month : last;
-		if (hashtable_find(&workshops, hash_text(at->structure)) == HASHTABLE_END)
-			hashtable_add(&workshops, hash_text(at->structure));
 	}
-	const struct awaited_reports out = { workshops.count, report_due_ms(last) };
-	hashtable_clear(&workshops);
-	return out;
+	return last ? report_due_ms(last) : 0;
 }
 
 /* --- the summary --- */

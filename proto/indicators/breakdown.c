@@ -131,6 +131,14 @@ static bool needs_reports(const struct figure *g, const struct group_backlog *gr
 	       && figure_source(g) & (1u << COUNT_DISTRIBUTED | 1u << COUNT_DELAY);
 }
 
+bool figure_lacks_situations(const struct figure *g, const uint64_t measure[MEASURE_COUNT])
+{
+	const enum measure m = g->numerator;
+	return measure[MEASURE_OUT_PUBLIC] > 0
+	       && (m == MEASURE_FNE || m == MEASURE_FNE_ERASED || m == MEASURE_FNE_TESTED
+		   || m == MEASURE_FNE_CONFIRMED || m == MEASURE_FNE_PROGRAMME);
+}
+
 /* Whether a sum omits workshops or devices for which its fact was not recorded. */
 static bool is_partly_recorded(const struct figure *g, const uint64_t m[MEASURE_COUNT],
 			       const struct group_backlog *group)
@@ -138,6 +146,8 @@ static bool is_partly_recorded(const struct figure *g, const uint64_t m[MEASURE_
 	const int optional = figure_optional_sum(g);
 	if (optional >= 0)
 		return group->is_partial[optional];
+	if (figure_lacks_situations(g, m))
+		return true;
 	if (g->numerator == MEASURE_WEIGHED_GRAMS)
 		return m[MEASURE_WEIGHED] < m[MEASURE_DISTRIBUTED];
 	if (g->numerator == MEASURE_WEEE_GRAMS)

@@ -92,7 +92,7 @@ int evaluation_finish(struct evaluation *e, struct fault *f)
 	e->along = indicator_query_along(e->query);
 	breakdown_prepare(&how, &e->backlog);
 	e->open = backlog_select(&e->backlog, &how.scope);
-	e->awaited = backlog_find_awaited(&e->backlog, &how.scope, e->frame.today * DAY_MS);
+	e->due_ms = backlog_due_ms(&e->backlog, &how.scope, e->frame.today * DAY_MS);
 	if (e->query->omits_statuses) /* Each group would read the whole backlog. */
 		return 0;
 	for (unsigned i = 0; i < e->group_count; i++) {
@@ -115,7 +115,7 @@ bool evaluation_row(const struct evaluation *e, const struct figure *g, unsigned
 	out->numerator = measure[g->numerator];
 	out->denominator = g->target ? g->target : measure[g->denominator];
 	out->value = figure_qualify(g, measure, &e->of_group[group]);
-	const bool may_grow = out->value.unattributed
+	const bool may_grow = out->value.unattributed || figure_lacks_situations(g, measure)
 			      || (e->of_group[group].counts.is_unfinished && stated_only(g));
 	const bool is_awaited = !e->query->omits_awaited && may_grow
 				&& measure[MEASURE_DISTRIBUTED];

@@ -173,12 +173,9 @@ struct backlog_scope {
 };
 struct backlog_counts backlog_select(const struct backlog *b, const struct backlog_scope *scope);
 
-struct awaited_reports {
-	unsigned workshops;
-	int64_t due_ms; /* the first reporting day after now_ms by which all of them are due */
-};
-struct awaited_reports backlog_find_awaited(const struct backlog *b,
-					    const struct backlog_scope *scope, int64_t now_ms);
+/* Returns when the reports that a selection lacks are due. Returns 0 if it lacks none, or if one is
+ * overdue, because nobody knows when that one will arrive. */
+int64_t backlog_due_ms(const struct backlog *b, const struct backlog_scope *scope, int64_t now_ms);
 
 /* Writes a summary of the months from 2000 to `last`, without the names of workshops. */
 void backlog_write(const struct backlog *b, unsigned last, struct buffer *out);
@@ -224,6 +221,7 @@ struct public_number {
 	uint64_t withdrawn; /* hand-overs that it included, and that no longer count */
 	bool is_partial;    /* it is known to omit something */
 	bool is_secret;     /* it omits a month or quarter that is secret */
+	bool has_unplaced;  /* its workshops reported hand-overs without a département */
 };
 
 /* Returns true if files have "secret" in place of a sum. A sum with a published part is a lower
@@ -314,8 +312,8 @@ struct evaluation {
 	const struct figure_group *group;
 	struct group_backlog *of_group;
 	struct backlog_counts open; /* of the whole selection */
-	struct awaited_reports awaited;
-	unsigned along; /* the ALONG_ bits of the question */
+	int64_t due_ms;             /* see backlog_due_ms() */
+	unsigned along;             /* the ALONG_ bits of the question */
 };
 
 struct indicator_row {

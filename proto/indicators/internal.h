@@ -80,6 +80,8 @@ void backlog_drop_reported(struct backlog *b);
 void breakdown_prepare(const struct breakdown *how, struct backlog *b);
 struct group_backlog breakdown_select(const struct breakdown *how, const struct backlog *b,
 				      const char *group);
+/* Returns true for a count of low-income households if some recipient's situation is not stated. */
+bool figure_lacks_situations(const struct figure *g, const uint64_t measure[MEASURE_COUNT]);
 struct qualified figure_qualify(const struct figure *g, const uint64_t measure[MEASURE_COUNT],
 				const struct group_backlog *group);
 

@@ -48,6 +48,7 @@ struct qualified public_number_qualify(const struct public_number *n, const stru
 	const struct backlog_counts open = backlog_select(b, &scope);
 	struct figure_doubts d = { .is_partial = n->is_partial || open.is_silent,
 				   .is_secret = n->is_secret };
+	d.is_partial |= n->has_unplaced && n->basis != BASIS_WORKSHOP && *n->place && !is_country;
 	if (n->basis == BASIS_RECIPIENT) {
 		/* France and the unknown place include the unattributed hand-overs. */
 		d.unattributed = *n->place && !is_country ? open.unattributed : 0;

@@ -391,9 +391,10 @@ report_households() {
 	wait_for 120 "$1 has all reports" has_reports "$@"
 }
 # has_reports HUB WORKSHOP...: true if the hub holds their logs, and no hand-over awaits its report
+# I15 needs the reports as I03 does, but is exact even if some recipient's situation is not stated.
 has_reports() {
 	knows_all "$@" && json_matches '.figures[].status == "exact"' \
-		trac "$1" indicators I03 --to "$(reported_month)" --json && knows_all "$@"
+		trac "$1" indicators I15 --to "$(reported_month)" --json && knows_all "$@"
 }
 
 # hubs_read_sums NAME...: the hubs and the authority, as if an hour had passed since each was

@@ -114,9 +114,18 @@ static const char *unit_text(const struct shown *s, bool french, char out[NUMBER
 	return out;
 }
 
+bool shown_is_blank(const struct shown *s)
+{
+	if (s->status == FIGURE_UNKNOWN)
+		return s->is_unreported || (!s->unattributed && !s->withdrawn);
+	return s->divided && !s->denominator;
+}
+
 const char *shown_value(const struct shown *s, bool french, char out[NUMBER_TEXT])
 {
 	char value[NUMBER_TEXT];
+	if (shown_is_blank(s))
+		return status_text(FIGURE_EXACT, "-", out);
 	return status_text(s->status, unit_text(s, french, value), out);
 }
 

@@ -34,6 +34,7 @@ struct shown {
 	uint64_t unattributed; /* the hand-overs that it may lack */
 	uint64_t withdrawn;    /* part of the numerator that the value omits */
 	int64_t due_ms;        /* when the monthly reports that it lacks are due, or 0 */
+	bool is_unreported;    /* reports have arrived, and none had anything for it */
 };
 
 /* Converts an indicator of a reply. Its name is "?" if this version does not know it. */
@@ -43,8 +44,9 @@ void shown_qualify(struct shown *s, const struct qualified *q);
 struct shown shown_row(const Trac__IndicatorReply *r, size_t i);
 /* Writes a value for people with its status: "12", "at least 12" or "not yet known". */
 const char *status_text(enum figure_status status, const char *value, char out[NUMBER_TEXT]);
-/* The value with its unit and status, such as "53.00 EUR"; "-" if the denominator is 0. Returns
- * out. */
+/* Returns true if a row has no value, and does not merely await the monthly reports. */
+bool shown_is_blank(const struct shown *s);
+/* The value with its unit and status, such as "53.00 EUR"; "-" if it is blank. Returns out. */
 const char *shown_value(const struct shown *s, bool french, char out[NUMBER_TEXT]);
 /* The same for programs: with a decimal point, without separators, unit or status. "" if there is
  * none. A ratio that is not yet known has the value of the cases that are reported so far. */
@@ -159,6 +161,37 @@ const char *group_text(const struct dimension *d, const char *name, bool french)
  * again before it answers the table's question. */
 Trac__Reply *indicators_ask(const char *home, Trac__IndicatorRequest *message, struct fault *f);
 Trac__Reply *indicators_recompute(const struct indicator_table *t, struct fault *f);
+
+/* --- gaps: why each workshop makes indicators inexact --- */
+
+struct workshop_gaps {
+	const Trac__MemberRow *row;
+	/* Numbers of hand-overs. */
+	uint64_t overdue;     /* of months whose reports are due, but in none of them */
+	uint64_t awaited;     /* of months whose reports are not due yet */
+	uint64_t unspecified; /* without a recorded situation */
+	uint64_t withdrawn;   /* reported, but undone or corrected since */
+	uint64_t held, known; /* entries of its log */
+	unsigned silent_days; /* 0 unless it is silent */
+	bool is_incomplete;   /* Its sums are inexact for another reason, such as a fork. */
+};
+
+struct gap_list {
+	Trac__Reply *members;
+	unsigned count;
+	struct workshop_gaps *at; /* one for each member, in the order of `members` */
+	bool has_reports; /* This node reads all monthly reports, so it knows who is late. */
+};
+
+/* Finds the gaps in the months and at the workshops that a request selects. Call gaps_clear() also
+ * after a failure. */
+int gaps_query(const char *home, const Trac__IndicatorRequest *selection, struct gap_list *out,
+	       struct fault *f);
+void gaps_clear(struct gap_list *list);
+/* Appends a phrase with its count, after a semicolon if needed. A count of 0 appends nothing. */
+void gaps_append(struct buffer *out, uint64_t count, const char *format, bool french);
+/* Appends the gaps that somebody can close, beginning with those that lower I03. */
+void gaps_write(const struct workshop_gaps *w, bool french, struct buffer *out);
 
 /* --- the early report: a workshop sends its totals of households before they are due --- */
 

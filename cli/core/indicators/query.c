@@ -74,6 +74,14 @@ static void add_target(struct indicator_table *a, uint64_t target)
 	};
 }
 
+/* Some report is nearly always awaited. That does not explain why the others had nothing. */
+static void mark_unreported(struct indicator_table *t)
+{
+	const uint64_t given = shown_of(t, "I03t").numerator;
+	for (struct shown *s = t->shown; s < t->shown + t->count; s++)
+		s->is_unreported = !s->numerator && s->unattributed < given;
+}
+
 static void sum_horizon(struct indicator_table *a)
 {
 	const Trac__IndicatorReply *r = a->reply;
@@ -174,6 +182,8 @@ int indicators_query(struct indicator_table *t, struct fault *f)
 		add_budget(t, t->budget_cents);
 	if (t->target)
 		add_target(t, t->target);
+	if (!t->asked.dimension_count)
+		mark_unreported(t);
 	return 0;
 }
 

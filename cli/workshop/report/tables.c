@@ -75,11 +75,12 @@ static void set_more(struct report_cell *cell, const char *format, ...)
 	va_end(args);
 }
 
-/* Marks a sum that omits some of the devices. */
+/* Gives a part or a sum of counts its status. */
 static struct shown partial(struct shown s, bool is_partial)
 {
-	if (is_partial && s.status <= FIGURE_AT_LEAST)
-		s.status = s.numerator > s.withdrawn ? FIGURE_AT_LEAST : FIGURE_UNKNOWN;
+	const struct figure_doubts doubts = { .is_partial = is_partial || s.status != FIGURE_EXACT,
+					      .withdrawn = s.withdrawn };
+	s.status = figure_status_of(s.numerator, &doubts).status;
 	return s;
 }
 
@@ -226,14 +227,6 @@ static uint64_t sum_of(const Trac__Reply *total, const char *id)
 	return counts_find(total, id, "").numerator;
 }
 
-/* I03 counts the recorded target groups. The report speaks of households, so it adds I03xp as a
- * doubt. */
-static struct shown low_income_in(const Trac__Reply *reply, const char *group)
-{
-	return partial(counts_find(reply, "I03", group),
-		       counts_find(reply, "I03xp", group).numerator > 0);
-}
-
 static struct shown value_of(const struct report *r, const struct report_counts *n, enum line which,
 			     unsigned period)
 {
@@ -252,8 +245,7 @@ static struct shown value_of(const struct report *r, const struct report_counts 
 	if (which == LOW_INCOME && n->published)
 		return counts_published(n, &r->scope, r->scope.from - 12 * period,
 					r->scope.to - 12 * period, NULL);
-	return which == LOW_INCOME ? low_income_in(total, "")
-				   : counts_find(total, line[which].figure, "");
+	return counts_find(total, line[which].figure, "");
 }
 
 static void explain_figures(struct report_row *row, unsigned i)
@@ -517,7 +509,7 @@ static void add_months(struct report *r, const struct report_counts *n)
 		set_cell(r, &row->cell[REPORT_GIVEN], counts_find(n->months, "I03t", id));
 		set_cell(r, &row->cell[REPORT_LOW_INCOME],
 			 n->published ? counts_published(n, &r->scope, month, month, NULL)
-				      : low_income_in(n->months, id));
+				      : counts_find(n->months, "I03", id));
 		month_name(month - 12, id);
 		if (counts_have_begun(n, NULL, month - 12))
 			set_cell(r, &row->cell[REPORT_GIVEN_EARLIER],
@@ -558,11 +550,10 @@ static unsigned find_places(const struct report *r, const struct report_counts *
 			p->of[REPORT_GIVEN] = counts_find(n->places[NOW], "I03t", s.group);
 			p->of[REPORT_GIVEN_EARLIER] = counts_find(n->places[EARLIER], "I03t",
 								  s.group);
-			p->of[REPORT_LOW_INCOME] = n->published
-							   ? counts_published(n, &r->scope,
-									      r->scope.from,
-									      r->scope.to, s.group)
-							   : low_income_in(n->places[NOW], s.group);
+			p->of[REPORT_LOW_INCOME] =
+				n->published ? counts_published(n, &r->scope, r->scope.from,
+								r->scope.to, s.group)
+					     : counts_find(n->places[NOW], "I03", s.group);
 		}
 	}
 	qsort(out, count, sizeof *out, compare_places);
@@ -580,8 +571,7 @@ static void merge_place(struct place *others, struct place *p)
 {
 	for (unsigned i = 0; i < REPORT_COLUMNS_MAX; i++) {
 		others->of[i].numerator += p->of[i].numerator;
-		if (p->of[i].status > others->of[i].status)
-			others->of[i].status = p->of[i].status;
+		others->of[i] = partial(others->of[i], p->of[i].status != FIGURE_EXACT);
 	}
 	others->code = "others";
 	p->code = NULL;
@@ -618,6 +608,8 @@ static unsigned find_communes(const struct report_counts *n, struct place *out)
 	uint64_t unknown_income = sum_of(n->total[NOW], "I03xp");
 	rest.of[REPORT_GIVEN] = counts_find(n->total[NOW], "I03t", "");
 	rest.of[REPORT_LOW_INCOME] = counts_find(n->total[NOW], "I03", "");
+	/* A recipient without a recorded situation affects only their own commune. */
+	rest.of[REPORT_LOW_INCOME].status = rest.of[REPORT_GIVEN].status;
 	rest.of[REPORT_GIVEN_EARLIER] = counts_find(n->total[EARLIER], "I03t", "");
 	for (unsigned i = 0; i < h->count; i++) {
 		const struct report_commune *c = &h->commune[i];

@@ -46,7 +46,7 @@ grep -Eq '^Devices collected +2 I01' "$WORK/out" || fail "another value: $(cat "
 says 'Workshop alpha, from 2025-01' at_terminal --member alpha --from 2025-01
 all=$(trac lille indicators --json | jq '.figures | length')
 exits 0 at_terminal --all
-[ "$(rows)" -ge "$all" ] || fail "--all has only $(rows) rows"
+(($(rows) > 8 && $(rows) < all)) || fail "--all has $(rows) rows, and must omit those without data"
 exits 0 trac lille indicators
 [ "$(rows)" -ge "$all" ] || fail "a pipe has only $(rows) rows"
 

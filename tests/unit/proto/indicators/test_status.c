@@ -87,14 +87,15 @@ static void a_return_lowers_the_bound_where_the_device_can_have_gone(void **stat
 	assert_int_equal(STATUS("I03t", 1, DESTINATION, "56"), FIGURE_EXACT);
 }
 
-static void silence_begins_with_the_next_month(void **state)
+static void silence_begins_with_the_month_of_the_last_event(void **state)
 {
 	const int64_t last_ms = 20528 * DAY_MS; /* 16 March 2026 */
 	(void)state;
 	backlog_add_workshop(&backlog, "alpha", "82", last_ms, last_ms + 30 * DAY_MS);
 	assert_int_equal(STATUS("I01", 0, MONTH, "2026-04"), FIGURE_EXACT);
 	backlog_add_workshop(&backlog, "alpha", "82", last_ms, last_ms + 31 * DAY_MS);
-	assert_int_equal(STATUS("I01", 5, MONTH, "2026-03"), FIGURE_EXACT);
+	assert_int_equal(STATUS("I01", 5, MONTH, "2026-02"), FIGURE_EXACT);
+	assert_int_equal(STATUS("I01", 5, MONTH, "2026-03"), FIGURE_AT_LEAST);
 	assert_int_equal(STATUS("I01", 0, MONTH, "2026-04"), FIGURE_UNKNOWN);
 	assert_int_equal(STATUS("I01", 5, DEPARTMENT, "82"), FIGURE_AT_LEAST);
 	assert_int_equal(STATUS("I01", 5, DEPARTMENT, "31"), FIGURE_EXACT);
@@ -130,7 +131,7 @@ int main(void)
 		cmocka_unit_test_teardown(types_wait_for_the_yearly_report, clear),
 		cmocka_unit_test_teardown(a_return_lowers_the_bound_where_the_device_can_have_gone,
 					  clear),
-		cmocka_unit_test_teardown(silence_begins_with_the_next_month, clear),
+		cmocka_unit_test_teardown(silence_begins_with_the_month_of_the_last_event, clear),
 		cmocka_unit_test(another_hub_cannot_change_a_number),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

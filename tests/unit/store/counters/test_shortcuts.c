@@ -133,8 +133,8 @@ static char *answer(struct txn *t, const struct indicator_query *q, int64_t now_
 	struct fault f;
 	if (counters_evaluate(&source, q, &e, &f) < 0)
 		fail_msg("%s", f.text);
-	write_format(&out, "reporting %u, awaited %u by %lld, open %llu %llu %d %d\n",
-		     e.frame.reporting, e.awaited.workshops, (long long)e.awaited.due_ms,
+	write_format(&out, "reporting %u, awaited by %lld, open %llu %llu %d %d\n",
+		     e.frame.reporting, (long long)e.due_ms,
 		     (unsigned long long)e.open.unattributed, (unsigned long long)e.open.withdrawn,
 		     e.open.is_silent, e.open.is_unfinished);
 	for (unsigned i = 0; i < e.group_count; i++) {
