@@ -119,8 +119,7 @@ static void fill_households(const struct filling *k, const char *rest)
 		return;
 	}
 	write_format(k->out, "%s", e->stays
-		     ? "rien dans les événements des nouvelles remises. Les hubs et l'autorité reçoivent des "
-		       "totaux mensuels, qui ne sont pas anonymes (voir plus bas)."
+		     ? "rien dans les événements des nouvelles remises."
 		     : "<strong>tous ces champs, à côté du numéro de l'appareil</strong>, tant que les hubs et "
 		       "l'autorité ne sont pas tous à jour.");
 	if (e->readable > 0)
@@ -130,6 +129,9 @@ static void fill_households(const struct filling *k, const char *rest)
 			     e->readable);
 	else
 		write_format(k->out, " Aucun événement déjà enregistré ne les contient.");
+	if (e->stays)
+		write_format(k->out, " Les hubs et l'autorité reçoivent des totaux mensuels, qui ne "
+				     "sont pas anonymes (voir plus bas).");
 }
 
 /* For the notice to beneficiaries: a warning while their details are recorded in the log. */
