@@ -26,6 +26,8 @@ const struct advice advice_table[] = {
 	  N_("line %u: the disk %s was wiped by a method (%s) that the file does not describe "
 	     "fully. Record the wipe on the page of the device, then press \"Leave it out\" to "
 	     "skip this line") },
+	{ MESSAGE_REMARK_OPEN,
+	  N_("the report has the remark \"%s\". Choose whether the disk counts as erased") },
 	{ MESSAGE_PHOTO,
 	  N_("a photo cannot be imported. Record what it shows on the page of the device") },
 	{ MESSAGE_CHROMEBOOK,

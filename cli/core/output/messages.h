@@ -18,6 +18,9 @@
 #define MESSAGE_WIPE_WITHOUT_DETAILS \
 	FAULT_WORDS("the file lacks details of this wipe. Record the wipe with trac scan, then " \
 		    "run trac review --dismiss %u")
+#define MESSAGE_REMARK_OPEN \
+	FAULT_WORDS("the report has the remark \"%s\". Specify result=success if it only " \
+		    "informs, or result=partial if data may remain")
 #define MESSAGE_WIPE_METHOD_UNKNOWN \
 	FAULT_WORDS("line %u: the file mentions a wipe of the disk %s (method: %s), but gives " \
 		    "too few details to record it. Record the wipe with trac scan, then dismiss " \

@@ -235,15 +235,14 @@ static int check_wipe(const struct acceptance *a, struct fault *f)
 /* The item may not show the question: it is older, or the answer was undone in the meantime. */
 static int refuse_open_remark(struct acceptance *a, struct fault *f)
 {
+	if (a->item->state != ITEM_WAITS)
+		return review_decided(a->item, f);
 	fault_take(f, FAULT_INPUT, a->item->why, a->item->why_parts);
 	snprintf(a->file.likely, sizeof a->file.likely, "%s",
 		 a->item->likely ? a->item->likely : "");
 	if (erasure_wait(a->i, &a->file, a->wipe, f) < 0 || waiting_save(&a->i->review, f) < 0)
 		return -1;
-	return fault_set(f, FAULT_INPUT,
-			 "the report has the remark \"%s\". Specify result=success if it only "
-			 "informs, or result=partial if data may remain",
-			 a->wipe->remark);
+	return fault_set(f, FAULT_INPUT, MESSAGE_REMARK_OPEN, a->wipe->remark);
 }
 
 /* Sets the result of a wipe with a remark. An item that asks the question needs a new answer. */
@@ -252,8 +251,6 @@ static int decide_remark(struct acceptance *a, struct fault *f)
 	struct report *found = &a->file.found;
 	if (!a->wipe || !a->wipe->is_remark_open)
 		return 0;
-	if (a->item->state != ITEM_WAITS && !fields_value(&a->said, "result"))
-		return review_decided(a->item, f);
 	if (!fields_value(&a->said, "result")) {
 		if (!remark_is_asked(a->item) && remarks_apply_answers(a->i, found, f) < 0)
 			return -1;

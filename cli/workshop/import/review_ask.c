@@ -109,9 +109,8 @@ static void offer_time(json_t *all, const struct fault *why)
 }
 
 static const struct form_step remark_step = {
-	"wipe", "result", N_("Does the disk count as erased?"),
-	.help = N_("Look up the remark in the manual of the wiping tool. Your answer applies to all "
-		   "wipe reports with the same remark, also to those that you import later."),
+	"wipe", "result", N_("Do disks with this remark count as erased, also in later imports?"),
+	.help = N_("Look up the remark in the manual of the wiping tool."),
 };
 
 /* The result, and its label in English and in French, as review_questions() returns a choice. */
@@ -191,8 +190,7 @@ int review_ask_remark(struct acceptance *a, struct fault *f)
 	char above[2 * FAULT_TEXT_MAX], line[300], answer[ANSWER_MAX];
 	struct question q = question_of(a, &remark_step, _("Enter: not known yet"), line);
 	int used = snprintf(above, sizeof above,
-			    _("The report states a success, with this remark:\n  %s\n"
-			      "Your answer applies to all reports with this remark.\n"),
+			    _("The report states a success, with this remark:\n  %s\n"),
 			    safe(a->wipe->remark));
 	for (unsigned k = 0; k < REMARK_CHOICES && (size_t)used < sizeof above; k++)
 		used += snprintf(above + used, sizeof above - used, "%u %s\n", k + 1,
