@@ -12,6 +12,11 @@ static bool has_news(const Trac__EarlyReportReply *r)
 	return r->households > 0 || r->corrected > 0;
 }
 
+static bool has_valid_report(const Trac__EarlyReportReply *r)
+{
+	return r->has_written_ms && !r->is_withdrawn;
+}
+
 static void print_content(FILE *out, const Trac__EarlyReportReply *r)
 {
 	wrap_format(out,
@@ -25,12 +30,32 @@ static void print_content(FILE *out, const Trac__EarlyReportReply *r)
 				      "It replaces the earlier totals of %u months.\n",
 				      r->corrected),
 			    (unsigned)r->corrected);
+	wrap_format(
+		out, "%s\n",
+		_("Totals have no names. But the operator of a hub or of the authority can deduce "
+		  "one household's situation from a small total, from a total whose households "
+		  "are all alike, or from a correction."));
+}
+
+static int refuse_unconfirmed(const Trac__EarlyReportReply *r, struct fault *f)
+{
+	if (r->is_withdrawn)
+		return fault_set(
+			f, FAULT_USAGE,
+			"nothing was sent: the operators of hubs could compare this report with the "
+			"withdrawn one, and learn the situation of the household that was "
+			"corrected. To send it anyway, add --yes");
+	return fault_set(f, FAULT_USAGE,
+			 "nothing was sent: a month of this report has fewer than %u new "
+			 "households, so the operators of hubs could learn the situation of one "
+			 "of them. To send it anyway, add --yes",
+			 (unsigned)r->threshold);
 }
 
 static int confirm(struct context *c, const struct arguments *a, const Trac__EarlyReportReply *r,
 		   struct fault *f)
 {
-	const bool must_ask = r->is_few && !given(a, "yes");
+	const bool must_ask = (r->is_few || r->is_withdrawn) && !given(a, "yes");
 	const bool can_ask = !c->json && person_is_there(c->out);
 	if ((!c->json && !c->quiet) || (must_ask && can_ask))
 		print_content(c->out, r);
@@ -38,15 +63,14 @@ static int confirm(struct context *c, const struct arguments *a, const Trac__Ear
 	if (!must_ask)
 		return 0;
 	if (!can_ask)
-		return fault_set(
-			f, FAULT_USAGE,
-			"nothing was sent: a month of this report has fewer than %u new "
-			"households, so the operators of hubs could learn the situation of one "
-			"of them. To send it anyway, add --yes",
-			(unsigned)r->threshold);
-	wrap_format(c->out,
-		    _("With fewer than %u new households in a month, the operators of hubs could "
-		      "learn the situation of one of them. Public pages will not show it.\n"),
+		return refuse_unconfirmed(r, f);
+	if (r->is_withdrawn) {
+		wrap_format(c->out, "%s\n",
+			    _("This month's early report was withdrawn after a correction. The two "
+			      "reports together can reveal the household that was corrected."));
+		return person_confirm(c->out, _("Send the totals again? [y/N] "), f);
+	}
+	wrap_format(c->out, _("A month of this report has fewer than %u new households.\n"),
 		    (unsigned)r->threshold);
 	return person_confirm(c->out, _("Send this month's only early report now? [y/N] "), f);
 }
@@ -54,19 +78,11 @@ static int confirm(struct context *c, const struct arguments *a, const Trac__Ear
 static int refuse_second(const struct context *c, const Trac__EarlyReportReply *r, struct fault *f)
 {
 	char day[TIME_TEXT];
-	date_text(r->next_ms, 0, c->french, day);
-	if (r->is_withdrawn)
-		return fault_set(
-			f, FAULT_LIMIT,
-			"nothing was sent: this month's early report was withdrawn after a "
-			"correction, and a second one could reveal a household. Hubs will get "
-			"the totals on %s",
-			day);
 	return fault_set(
 		f, FAULT_LIMIT,
 		"nothing was sent: this month already has an early report, and a second one "
 		"could reveal a household. Hubs will get the rest on %s",
-		day);
+		date_text(r->next_ms, 0, c->french, day));
 }
 
 static int print_json(struct context *c, const Trac__EarlyReportReply *r, struct fault *f)
@@ -110,15 +126,16 @@ static int print_result(struct context *c, const Trac__EarlyReportReply *r, stru
 		return 0;
 	if (!has_news(r))
 		wrap_format(c->out, "%s\n",
-			    r->has_written_ms
+			    has_valid_report(r)
 				    ? _("Nothing has changed since this month's early report.")
 				    : _("There is nothing to send: no household awaits a report."));
-	if (!r->has_written_ms)
+	if (!has_valid_report(r))
 		return 0;
 	print_delivery(c, r);
 	wrap_format(c->out,
 		    _("The full month follows on %s. If you undo or edit a reported hand-over, "
-		      "hubs count no household of this workshop for this month until then.\n"),
+		      "run this command again. Until you do, hubs count no household of this "
+		      "workshop for this month.\n"),
 		    date_text(r->next_ms, 0, c->french, day));
 	return 0;
 }
@@ -126,11 +143,12 @@ static int print_result(struct context *c, const Trac__EarlyReportReply *r, stru
 static int send_report(struct context *c, const struct arguments *a,
 		       const Trac__EarlyReportReply *preview, struct fault *f)
 {
-	if (preview->has_written_ms && (has_news(preview) || preview->is_withdrawn))
+	const bool is_sent = has_valid_report(preview);
+	if (is_sent && has_news(preview))
 		return refuse_second(c, preview, f);
-	if (!preview->has_written_ms && !has_news(preview))
+	if (!is_sent && !has_news(preview))
 		return print_result(c, preview, f);
-	if (!preview->has_written_ms && confirm(c, a, preview, f) < 0)
+	if (!is_sent && confirm(c, a, preview, f) < 0)
 		return -1;
 	Trac__Reply *sent = early_report_send(c->home, f);
 	const int rc = sent ? print_result(c, sent->early_report, f) : -1;
@@ -147,7 +165,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "yes", 'y', NULL, false, N_("send the report even if it covers few households") },
+	{ "yes", 'y', NULL, false, N_("send the report without asking for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -160,9 +178,11 @@ const struct verb verb_indicators_send = {
 		"the 3rd of the next month. This command sends them now, including the current\n"
 		"month, for example before a funder's deadline. Hubs show that month as a lower\n"
 		"bound until it is over.\n\n"
-		"To protect households, a workshop can do this only once in each month, and the\n"
-		"command asks first if the report covers few of them. It then waits up to 15\n"
-		"seconds for the connected hubs to confirm the report.\n\n"
+		"The operator of a hub can deduce a household's situation from a small total or\n"
+		"from a correction. A workshop can therefore send only one report in each month,\n"
+		"unless an undo or an edit has withdrawn that report. The command asks before it\n"
+		"sends a report again, or one with few households. It then waits up to 15 seconds\n"
+		"for the connected hubs to confirm the report.\n\n"
 		"Example:\n"
 		"  trac indicators send"),
 	.json = "{\"households\": N hand-overs that this command reported, \"corrected_months\": N,\n"

@@ -7,7 +7,8 @@
  *
  * A hub sees only how many hand-overs a month has gained or lost since a report. It would count an
  * undone hand-over again as soon as a new one is recorded. After a correction, the workshop
- * therefore verifies the report, and withdraws it if its totals are no longer true.
+ * therefore verifies the report, and withdraws it if its totals are no longer true. Only a
+ * withdrawn report may be sent again, and only after the user has confirmed that.
  */
 #include <string.h>
 
@@ -113,7 +114,7 @@ static int check_state(const struct indicators *self, struct fault *f)
 	return runtime_check_clock(self->runtime, f);
 }
 
-int early_report_write(struct indicators *self, struct fault *f)
+static int write_report(struct indicators *self, bool may_repeat, struct fault *f)
 {
 	struct found_report report;
 	if (check_state(self, f) < 0)
@@ -124,12 +125,17 @@ int early_report_write(struct indicators *self, struct fault *f)
 		return self->reporting != NULL;
 	if (find_current_report(self, &report, f) < 0)
 		return f->code == FAULT_BUSY ? 1 : -1;
-	if (report.exists)
+	if (report.exists && !(may_repeat && report.is_withdrawn))
 		return 0;
 	log_line(LOG_NOTE, "reporting this month's households early, on request");
 	self->early.changes = (struct report_changes){ 0 };
 	reports_begin_round(self, ROUND_EARLY);
 	return 1;
+}
+
+int early_report_write(struct indicators *self, struct fault *f)
+{
+	return write_report(self, false, f);
 }
 
 /* --- delivery --- */
@@ -217,7 +223,7 @@ static int begin_work(struct indicators *self, const Trac__EarlyReportRequest *q
 			"this node is writing its monthly reports. Repeat the command in a minute");
 	self->early.changes = (struct report_changes){ 0 };
 	if (q->send)
-		return early_report_write(self, f) < 0 ? -1 : 0;
+		return write_report(self, true, f) < 0 ? -1 : 0;
 	if (reports_are_needed(self))
 		reports_begin_round(self, ROUND_PREVIEW);
 	return 0;

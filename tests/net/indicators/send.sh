@@ -123,7 +123,16 @@ say "the undo of a reported hand-over is not offset by a new one"
 trac alpha undo "$first" >/dev/null
 give everyone
 law "after an undo and a hand-over"
-refused 75 "withdrawn" trac alpha indicators send --yes
+hub_shows 0 unknown
+
+say "a withdrawn report is sent again, but only after a confirmation, and only once"
+refused 64 "withdrawn one" trac alpha indicators send
+at_terminal alpha indicators send <<<y >"$WORK/out" || fail "not sent: $(cat "$WORK/out")"
+grep -q "Send the totals again" "$WORK/out" || fail "no question: $(cat "$WORK/out")"
+hub_shows 1 at_least
+law "after the second report"
+give everyone
+refused 75 "already has an early report" trac alpha indicators send --yes
 go_to 2027-04-03
 all_counted "March is reported"
 hub_shows 1 exact
@@ -131,9 +140,13 @@ hub_shows 1 exact
 say "enough households need no confirmation; an edit of one leaves no false count"
 for _ in 1 2 3 4 5; do give low_income; done
 says "covers 5 new hand-overs" trac alpha indicators send
+grep -q "can deduce" "$WORK/out" || fail "the limit of secrecy is not stated: $(cat "$WORK/out")"
 hub_shows 6 at_least
 trac alpha edit "$ref" public=everyone >/dev/null
 law "after an edit"
+refused 64 "add --yes" trac alpha indicators send
+assert_json '.households == 5' trac alpha indicators send --yes --json
+hub_shows 5 at_least
 
 say "offline on the 1st: the report waits, and late records of April still follow on the 3rd"
 go_to 2027-05-01
