@@ -13,6 +13,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/indicators/internal.h"
 #include "proto/base/array.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/deriving.h"
 #include "proto/wire/unpack.h"
 #include "store/counters/counters.h"
@@ -75,10 +76,36 @@ bool own_counters_are_used(const struct indicators *self)
 	return self->settings->role == TRAC__ROLE__WORKSHOP || own_counters_is_only_member(self);
 }
 
+/* A month keeps the rule of its first report, because a move would locate a household. */
+static bool assumes_department(struct indicators *self, unsigned month, struct fault *f)
+{
+	struct position at;
+	struct txn *t = txn_begin(self->store, false, f);
+	const bool is_reported = !t || reports_find(self, t, month, &at) > 0;
+	Trac__Event *e = t && is_reported ? event_stored(t, at) : NULL;
+	const bool assumes = !is_reported || (e && e->hand_overs && e->hand_overs->placed);
+	unpack_free(e);
+	txn_abort(t);
+	return assumes;
+}
+
+/* Adds the household to an event. A user without a département counts in the workshop's. */
+static Trac__Event *complete_event(void *reader, const Trac__Event *e)
+{
+	struct recipients_reader *r = reader;
+	Trac__Event *whole = recipients_complete_event(r, e);
+	if (whole && whole->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+	    && !whole->made_available->department && recipient_is_told(whole)
+	    && assumes_department(r->owner, recipients_month(e), &r->fault))
+		whole->made_available->department = (char *)DEPARTMENT_ASSUMED;
+	return whole;
+}
+
 struct figures_rules own_counters_rules(struct indicators *self, struct recipients_reader *reader)
 {
 	struct figures_rules rules = ledger_counting_rules(self->ledger);
-	rules.whole = recipients_complete_event;
+	reader->owner = self;
+	rules.whole = complete_event;
 	rules.whole_ctx = reader;
 	return rules;
 }
@@ -337,7 +364,7 @@ static Trac__Event *complete_other_event(void *ctx, const Trac__Event *e)
 {
 	const struct reader_without *r = ctx;
 	const bool is_deleted = e->id.len == EVENT_ID_SIZE && !memcmp(e->id.data, r->id, e->id.len);
-	return is_deleted ? NULL : recipients_complete_event(r->reader, e);
+	return is_deleted ? NULL : complete_event(r->reader, e);
 }
 
 static bool has_sums(const struct tally *difference, int month)

@@ -116,10 +116,10 @@ static unsigned where_bits(const struct counting *w, const struct hand_over *h,
 	if (!*shop)
 		return 0;
 	const char *goal = hand_over_body(w->life, h)->department;
-	const bool is_known = *d->destination || (goal && !strcmp(goal, DEPARTMENT_ABROAD));
+	const bool is_known = goal && (is_department(goal) || !strcmp(goal, DEPARTMENT_ABROAD));
 	return (*d->origin ? DIST_ORIGIN_KNOWN : 0) | (is_known ? DIST_GOAL_KNOWN : 0)
 	       | (strcmp(shop, d->origin) ? 0 : DIST_COLLECTED_HERE)
-	       | (strcmp(shop, d->destination) ? 0 : DIST_GIVEN_HERE);
+	       | (is_known && !strcmp(shop, goal) ? DIST_GIVEN_HERE : 0);
 }
 
 static unsigned truth_bits(const struct cycle_truth *truth)
@@ -154,6 +154,8 @@ static void goal_write(const Trac__MadeAvailable *b, struct contribution *to)
 	to->public = counting_word(&trac__public__descriptor, b->public_);
 	if (b->department && is_department(b->department))
 		memcpy(to->destination, b->department, strlen(b->department));
+	else if (b->department && !strcmp(b->department, DEPARTMENT_ASSUMED))
+		memcpy(to->destination, to->department, sizeof to->destination);
 }
 
 static unsigned acquired_bits(const struct source *s)

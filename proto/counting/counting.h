@@ -19,6 +19,10 @@
 /* The first version with the current rule for "erased". After older ones, trac reassess is due. */
 #define FOLD_RULES_EVIDENCE 25
 
+/* Replaces the missing département of a hand-over while its workshop counts it. The device then has
+ * the workshop's département as its destination, which I09 does not consider known. */
+#define DEPARTMENT_ASSUMED "="
+
 /* --- contributions --- */
 
 /* The kinds of contribution. By default, number is 1, and amount and detail are 0. */
