@@ -77,6 +77,6 @@ void indicators_report_due_months(struct indicators *self);
 /* --- public pages --- */
 
 /* Replies to another hub that asks for the published counts of households. */
-void indicators_answer_households(struct indicators *self, struct buffer *b);
+void indicators_answer_households(struct indicators *self, bool with_late, struct buffer *b);
 
 #endif

@@ -70,12 +70,12 @@ struct indicators {
 		unsigned until; /* The public pages have the households up to this month. */
 		unsigned asked; /* Other hubs are being asked for this month. */
 		int64_t asked_ms;
+		struct {
+			unsigned until, asked;
+			int64_t asked_ms;
+		} late; /* the same for the table of late hand-overs */
 		struct household_count count;
 	} households;
-	struct {
-		unsigned until, asked; /* as above, for the table of late hand-overs */
-		int64_t asked_ms;
-	} late;
 	struct retirement *retirement;
 	struct revoked_reports revoked;
 };

@@ -2,8 +2,10 @@
  * The figures of the public pages: what came, was refurbished, given and thrown away by month and
  * département, and what is told of households. These are counted once a month, and kept in
  * the private database. The first hub to count does so for all: the others verify its table and
- * adopt it. A node without a table counts what is over anew, until the next 10th.
+ * adopt it. A node without a table counts what is over anew, until the next 10th. The table of
+ * late hand-overs follows each count in the same way, through a request of its own.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,27 +34,29 @@ struct gathering {
 	bool failed;
 };
 
-/* Returns the numbers of a group such as "2026-03|31", or NULL if memory runs out. */
-static uint32_t *numbers_of(struct gathering *g, const char group[GROUP_NAME_SIZE])
+/* Returns the row of a group such as "2026-03|31" or "2026-03|31|82", or NULL without memory. */
+static struct facts_row *row_of(struct gathering *g, const char group[GROUP_NAME_SIZE])
 {
 	const unsigned month =
 		(unsigned)(strtoul(group, NULL, 10) * 12 + strtoul(group + 5, NULL, 10) - 1);
-	const char *department = group + strlen("2026-03|");
+	const char *place = group + strlen("2026-03|");
+	char department[4] = "";
 	uint32_t code = 0;
 	if (g->failed)
 		return NULL;
+	snprintf(department, sizeof department, "%.*s", (int)strcspn(place, "|"), place);
 	memcpy(&code, department, 3);
 	const uint64_t hash = hash_number((uint64_t)month << 32 | code);
 	const uint32_t at = hashtable_find(&g->known, hash);
 	if (at != HASHTABLE_END)
-		return g->row[at].number;
+		return &g->row[at];
 	g->failed = !ARRAY_MORE(g->row, g->count, g->room) || hashtable_add(&g->known, hash);
 	if (g->failed)
 		return NULL;
 	struct facts_row *r = &g->row[g->count++];
 	*r = (struct facts_row){ .month = (uint16_t)month };
 	memcpy(r->place, department, 3);
-	return r->number;
+	return r;
 }
 
 /* Adds the indicators that are counted by one kind of place. */
@@ -84,9 +88,9 @@ static int gather_by(const struct counters_source *s, Trac__GroupBy place, struc
 		const struct figure_group *from = &e.group[i];
 		for (unsigned k = 0; k < q.figure_count; k++) {
 			const uint64_t number = from->measure[q.figure[k]->numerator];
-			uint32_t *to = number ? numbers_of(g, from->name) : NULL;
+			struct facts_row *to = number ? row_of(g, from->name) : NULL;
 			if (to)
-				to[column[k]] = (uint32_t)number;
+				to->number[column[k]] = (uint32_t)number;
 		}
 	}
 	backlog_clear(&g->backlog);
@@ -121,27 +125,81 @@ static void households_take(struct gathering *g, struct households *out)
 	households_omit_unattributed(out, &g->backlog);
 }
 
+/* Marks the départements whose workshops have hand-overs without a destination in that month. */
+static int mark_unplaced(const struct counters_source *s, uint16_t month, struct gathering *g,
+			 struct fault *f)
+{
+	const struct figure *given = figure_find(published_figure[PUBLISHED_GIVEN].id);
+	const struct indicator_query q = {
+		.cells = { .from_month = month, .to_month = month },
+		.by_count = 3,
+		.by = { TRAC__GROUP_BY__BY_MONTH, TRAC__GROUP_BY__BY_DEPARTMENT,
+			TRAC__GROUP_BY__BY_DESTINATION },
+		.figure_count = 1,
+		.figure = { given },
+		.omits_statuses = true,
+	};
+	struct evaluation e;
+	const int rc = counters_evaluate(s, &q, &e, f);
+	for (unsigned i = 0; rc == 0 && i < e.group_count; i++) {
+		const struct figure_group *group = &e.group[i];
+		if (strrchr(group->name, GROUP_SEPARATOR)[1] || !group->measure[given->numerator])
+			continue;
+		struct facts_row *r = row_of(g, group->name);
+		if (r)
+			r->has_unplaced = true;
+	}
+	evaluation_clear(&e);
+	return rc;
+}
+
 /* --- what is kept --- */
+
+static int read_text_of(const struct indicators *self, const char *fact, struct buffer *out,
+			struct fault *f)
+{
+	struct private_db *db = privatedb_read(self->privatedb, f);
+	return db && fact_get_text(db, fact, out, f) >= 0 ? 0 : -1;
+}
 
 int page_households_read(const struct indicators *self, struct buffer *out, struct fault *f)
 {
-	struct private_db *db = privatedb_read(self->privatedb, f);
-	return db && fact_get_text(db, FACT_HOUSEHOLDS_PUBLISHED, out, f) >= 0 ? 0 : -1;
+	return read_text_of(self, FACT_HOUSEHOLDS_PUBLISHED, out, f);
+}
+
+int page_late_read(const struct indicators *self, struct buffer *out, struct fault *f)
+{
+	return read_text_of(self, FACT_HOUSEHOLDS_LATE, out, f);
 }
 
 /* What was kept up to a month; nothing: nothing was yet. Clear it also after a failure. */
-static int kept_read(const struct indicators *self, unsigned last, struct households *out,
-		     struct fault *f)
+static int read_table(const struct indicators *self, const char *fact, unsigned last,
+		      struct households *out, struct fault *f)
 {
 	struct buffer text;
 	buffer_init(&text, HOUSEHOLDS_BYTES_MAX);
-	const int rc = page_households_read(self, &text, f);
+	const int rc = read_text_of(self, fact, &text, f);
 	households_read((struct span){ text.data, text.used }, last, out);
 	buffer_clear(&text);
 	return rc;
 }
 
-static int kept_write(const struct indicators *self, const struct households *kept, struct fault *f)
+static int kept_read(const struct indicators *self, unsigned last, struct households *out,
+		     struct fault *f)
+{
+	return read_table(self, FACT_HOUSEHOLDS_PUBLISHED, last, out, f);
+}
+
+/* Clear both tables also after a failure. */
+static int read_both(const struct indicators *self, unsigned last, struct households *kept,
+		     struct households *late, struct fault *f)
+{
+	const int rc = kept_read(self, last, kept, f);
+	return read_table(self, FACT_HOUSEHOLDS_LATE, last, late, f) < 0 ? -1 : rc;
+}
+
+static int write_table(const struct indicators *self, const char *fact,
+		       const struct households *kept, struct fault *f)
 {
 	struct private_db *db = privatedb_read(self->privatedb, f);
 	struct buffer text;
@@ -149,11 +207,11 @@ static int kept_write(const struct indicators *self, const struct households *ke
 		return -1;
 	buffer_init(&text, HOUSEHOLDS_BYTES_MAX);
 	households_write(kept, &text);
-	const int rc = text.failed ? fault_set(f, FAULT_FULL,
-					       "not enough memory for the "
-					       "indicators")
-				   : fact_set_text(db, FACT_HOUSEHOLDS_PUBLISHED,
-						   (struct span){ text.data, text.used }, f);
+	const int rc = text.failed
+			       ? fault_set(f, FAULT_FULL,
+					   "not enough memory for the "
+					   "indicators")
+			       : fact_set_text(db, fact, (struct span){ text.data, text.used }, f);
 	buffer_clear(&text);
 	return rc;
 }
@@ -164,6 +222,7 @@ static int kept_write(const struct indicators *self, const struct households *ke
 #define LOOP_CELLS_MAX 20000
 
 static void update_table(struct indicators *self);
+static void update_late(struct indicators *self);
 
 static void count_households(void *ctx, struct ledger *ledger, struct txn *t)
 {
@@ -187,8 +246,10 @@ static void on_counted(void *ctx, const struct fault *failure)
 	c->state = HOUSEHOLDS_COUNTED;
 	if (failure)
 		c->fault = *failure;
-	if (was_queued)
+	if (was_queued) {
 		update_table(self);
+		update_late(self);
+	}
 }
 
 static void begin_count(struct indicators *self)
@@ -242,7 +303,7 @@ static int keep(struct indicators *self, struct households *kept, unsigned last,
 	if (!now)
 		return -1;
 	households_keep(kept, now, last, self->settings->publish_threshold);
-	return kept_write(self, kept, f);
+	return write_table(self, FACT_HOUSEHOLDS_PUBLISHED, kept, f);
 }
 
 /* --- one count for all hubs --- */
@@ -262,12 +323,16 @@ static bool has_other_hubs(const struct indicators *self)
 	return self->settings->role != TRAC__ROLE__WORKSHOP && hubs > 1;
 }
 
-void indicators_answer_households(struct indicators *self, struct buffer *b)
+void indicators_answer_households(struct indicators *self, bool with_late, struct buffer *b)
 {
 	Trac__HorizonReply r = TRAC__HORIZON_REPLY__INIT;
-	struct buffer text = { .max = HOUSEHOLDS_BYTES_MAX };
+	struct buffer text = { .max = HOUSEHOLDS_BYTES_MAX },
+		      late = { .max = HOUSEHOLDS_BYTES_MAX };
 	struct fault f = { 0 };
-	if (page_households_read(self, &text, &f) == 0) {
+	if (page_households_read(self, &text, &f) == 0
+	    && (!with_late || page_late_read(self, &late, &f) == 0)) {
+		r.has_late = with_late;
+		r.late = (ProtobufCBinaryData){ late.used, late.data };
 		r.has_households = r.has_threshold = true;
 		r.households = (ProtobufCBinaryData){ text.used, text.data };
 		r.threshold = self->settings->publish_threshold;
@@ -276,6 +341,7 @@ void indicators_answer_households(struct indicators *self, struct buffer *b)
 		reply_refusal(&f, b);
 	}
 	buffer_clear(&text);
+	buffer_clear(&late);
 }
 
 /* Adds the newer counts of another hub to the stored table. -1: the entries held here do not
@@ -294,10 +360,24 @@ static int adopt(struct indicators *self, const struct households *other, struct
 			rc = -1;
 		else
 			households_keep_rest(&kept, other, now, self->settings->publish_threshold);
-		rc = rc < 0 || kept.failed ? -1 : kept_write(self, &kept, f);
+		rc = rc < 0 || kept.failed ? -1
+					   : write_table(self, FACT_HOUSEHOLDS_PUBLISHED, &kept, f);
 	}
 	households_clear(&kept);
 	return rc;
+}
+
+static void warn_of_difference(struct indicators *self, const char *hub, unsigned month)
+{
+	struct fault alert;
+	fault_set(&alert, FAULT_UNPROVED,
+		  "this hub and hub %s published different counts of the low-income "
+		  "households served in %u-%02u, because each hub counted separately. "
+		  "Later months are not affected. Keep the hubs connected to each other on "
+		  "the 10th of each month, when they count. Run trac reload to clear this "
+		  "alert",
+		  hub, month / 12, month % 12 + 1);
+	alert_warn(self->runtime, topic_of(TOPIC_PAST, "households"), &alert);
 }
 
 /* Published numbers cannot be revised, so a difference is only reported, while it is new. */
@@ -305,24 +385,27 @@ static void report_difference(struct indicators *self, const char *hub,
 			      const struct households *other, struct fault *f)
 {
 	struct households kept;
-	struct fault alert;
 	const bool has_rows = kept_read(self, UINT16_MAX, &kept, f) == 0 && kept.count
 			      && other->count;
 	for (unsigned back = 0; has_rows && back < DIFFERENCE_MONTHS; back++) {
 		const unsigned month = kept.until - back;
 		if (households_agree(&kept, other, month))
 			continue;
-		fault_set(&alert, FAULT_UNPROVED,
-			  "this hub and hub %s published different counts of the low-income "
-			  "households served in %u-%02u, because each hub counted separately. "
-			  "Later months are not affected. Keep the hubs connected to each other on "
-			  "the 10th of each month, when they count. Run trac reload to clear this "
-			  "alert",
-			  hub, month / 12, month % 12 + 1);
-		alert_warn(self->runtime, topic_of(TOPIC_PAST, "households"), &alert);
+		warn_of_difference(self, hub, month);
 		break;
 	}
 	households_clear(&kept);
+}
+
+/* Returns the tables in the answer of a hub, or NULL if it has none for this hub's threshold. */
+static const Trac__HorizonReply *tables_of(const struct indicators *self,
+					   const struct hub_answer *answer)
+{
+	const Trac__Reply *reply = answer->reply->reply;
+	if (!reply || reply->body_case != TRAC__REPLY__BODY_HORIZON)
+		return NULL;
+	return reply->horizon->threshold == self->settings->publish_threshold ? reply->horizon
+									      : NULL;
 }
 
 static void on_tables(void *indicators, const struct hub_answer *told, unsigned count)
@@ -335,11 +418,9 @@ static void on_tables(void *indicators, const struct hub_answer *told, unsigned 
 	if (runtime_check_clock(self->runtime, &f) < 0)
 		return;
 	for (unsigned i = 0; i < count && !f.code; i++) {
-		const Trac__Reply *reply = told[i].reply->reply;
-		const bool has_table = reply && reply->body_case == TRAC__REPLY__BODY_HORIZON;
-		const Trac__HorizonReply *r = has_table ? reply->horizon : NULL;
+		const Trac__HorizonReply *r = tables_of(self, &told[i]);
 		struct households other;
-		if (!r || r->threshold != self->settings->publish_threshold)
+		if (!r)
 			continue;
 		const int rc = households_read(
 			(struct span){ r->households.data, r->households.len }, last, &other);
@@ -357,16 +438,94 @@ static void on_tables(void *indicators, const struct hub_answer *told, unsigned 
 	if (*f.text)
 		log_line(LOG_NOTE, "%s", f.text);
 	households_clear(&kept);
+	update_late(self);
 }
 
-static void ask_hubs(struct indicators *self)
+/* Adds the late hand-overs that are counted here now, unless this month's count has them. */
+static int keep_late(struct indicators *self, const struct households *kept,
+		     struct households *late, struct fault *f)
+{
+	if (late->until >= kept->until)
+		return 0;
+	const struct households *now = count_now(self, f);
+	if (!now)
+		return -1;
+	remainders_keep(late, kept, now);
+	return write_table(self, FACT_HOUSEHOLDS_LATE, late, f);
+}
+
+/* Reports a month on whose late hand-overs two hubs have disagreed since their last count. */
+static void report_late_difference(struct indicators *self, const char *hub,
+				   const struct households *late, const struct households *other)
+{
+	struct households before = *late;
+	before.until = (uint16_t)((late->until < other->until ? late->until : other->until) - 1);
+	for (unsigned i = 0; other->until > 0 && i < late->count + other->count; i++) {
+		const struct household_row *r = i < late->count ? &late->row[i]
+								: &other->row[i - late->count];
+		if (r->kept == before.until + 1 && !households_agree(late, other, r->month)
+		    && households_agree(&before, other, r->month)) {
+			warn_of_difference(self, hub, r->month);
+			return;
+		}
+	}
+}
+
+/* Adopts the late hand-overs in the answer of a hub. Returns 1 if that hub has nothing more to
+ * count, 0 if it has, or -1 if the entries held here do not support its table yet. */
+static int adopt_late(struct indicators *self, const struct hub_answer *answer,
+		      const struct households *kept, struct households *late, struct fault *f)
+{
+	const Trac__HorizonReply *r = tables_of(self, answer);
+	struct households other_kept, other;
+	if (!r || !r->has_late)
+		return 1;
+	households_read((struct span){ r->households.data, r->households.len }, kept->until,
+			&other_kept);
+	households_read((struct span){ r->late.data, r->late.len }, kept->until, &other);
+	int rc = other.until >= kept->until || other_kept.count == 0;
+	if (other.until > late->until && late->until < kept->until) {
+		const struct households *now = count_now(self, f);
+		if (!now || !remainders_adopt(late, kept, &other, &other_kept, now)
+		    || write_table(self, FACT_HOUSEHOLDS_LATE, late, f) < 0)
+			rc = -1;
+	}
+	report_late_difference(self, answer->hub, late, &other);
+	households_clear(&other_kept);
+	households_clear(&other);
+	return rc;
+}
+
+static void on_late_tables(void *indicators, const struct hub_answer *told, unsigned count)
+{
+	struct indicators *self = indicators;
+	struct households kept, late;
+	struct fault f = { 0 };
+	bool must_wait = read_both(self, UINT16_MAX, &kept, &late, &f) < 0 || count == 0;
+	bool is_compared = true;
+	for (unsigned i = 0; i < count && !f.code; i++) {
+		const int rc = adopt_late(self, &told[i], &kept, &late, &f);
+		must_wait |= rc < 0;
+		is_compared &= rc > 0;
+	}
+	if (!must_wait && keep_late(self, &kept, &late, &f) == 0 && is_compared)
+		self->households.late.until = late.until;
+	if (*f.text)
+		log_line(LOG_NOTE, "%s", f.text);
+	households_clear(&kept);
+	households_clear(&late);
+}
+
+static void ask_hubs(struct indicators *self, bool with_late)
 {
 	Trac__HorizonRequest q = TRAC__HORIZON_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	q.has_households = q.households = true;
+	q.has_late = q.late = with_late;
 	request.body_case = TRAC__REQUEST__BODY_HORIZON;
 	request.horizon = &q;
-	replication_ask(self->replication, &request, HUBS_ASKED, on_tables, self);
+	replication_ask(self->replication, &request, HUBS_ASKED,
+			with_late ? on_late_tables : on_tables, self);
 }
 
 static void update_table(struct indicators *self)
@@ -391,7 +550,7 @@ static void update_table(struct indicators *self)
 	if (rc == 0 && (!asks || !kept.until))
 		rc = keep(self, &kept, last, &f);
 	if (rc == 0 && asks)
-		ask_hubs(self);
+		ask_hubs(self, false);
 	else if (rc == 0 && !has_other_hubs(self)
 		 && (kept.count > 0 || self->settings->role == TRAC__ROLE__WORKSHOP))
 		self->households.until = last;
@@ -400,11 +559,44 @@ static void update_table(struct indicators *self)
 	households_clear(&kept);
 }
 
+/* Runs once the months are counted. A hub of 1.5.0 refuses the request, and is then ignored. */
+static void update_late(struct indicators *self)
+{
+	const unsigned last = households_last(clock_wall_ms());
+	struct households kept, late;
+	struct fault f = { 0 };
+	if (self->households.late.until >= last || runtime_is_stopping(self->runtime)
+	    || runtime_check_clock(self->runtime, &f) < 0)
+		return;
+	if (read_both(self, UINT16_MAX, &kept, &late, &f) < 0 || kept.until < last)
+		goto out;
+	if (kept.count == 0) {
+		self->households.late.until = self->households.until;
+		goto out;
+	}
+	if (self->households.late.asked != last) {
+		self->households.late.asked = last;
+		self->households.late.asked_ms = clock_mono_ms();
+	}
+	if (has_other_hubs(self)
+	    && (late.until >= last
+		|| clock_mono_ms() - self->households.late.asked_ms < PATIENCE_MS))
+		ask_hubs(self, true);
+	else if (keep_late(self, &kept, &late, &f) == 0 && !has_other_hubs(self))
+		self->households.late.until = last;
+out:
+	if (*f.text)
+		log_line(LOG_NOTE, "%s", f.text);
+	households_clear(&kept);
+	households_clear(&late);
+}
+
 void page_households_update(struct indicators *self)
 {
 	if (self->households.count.state == HOUSEHOLDS_COUNTED)
 		discard_count(&self->households.count);
 	update_table(self);
+	update_late(self);
 }
 
 /* --- telling --- */
@@ -433,7 +625,7 @@ static int newest_first(const void *left, const void *right)
 }
 
 static int gather_rows(const struct counters_source *s, struct households *kept,
-		       struct facts_figures *to, struct fault *f)
+		       struct households *late, struct facts_figures *to, struct fault *f)
 {
 	struct gathering g = { .now = month_of(to->made_ms) };
 	struct households now = { .count = 0 };
@@ -441,13 +633,19 @@ static int gather_rows(const struct counters_source *s, struct households *kept,
 	to->told = (uint16_t)households_last(to->made_ms);
 	if (rc == 0)
 		households_take(&g, &now);
-	if (kept->count == 0)
+	for (unsigned i = 0; rc == 0 && i < now.count; i++) {
+		if (!*now.row[i].place && now.row[i].given > 0)
+			rc = mark_unplaced(s, now.row[i].month, &g, f);
+	}
+	if (kept->count == 0) {
 		households_keep(kept, &now, to->told, to->threshold);
-	else
-		to->told = kept->until;
+		late->until = to->told;
+	}
+	to->told = kept->until;
 	if (rc == 0) {
 		households_tell(kept, to->told, to->threshold, take_told, &g);
 		households_tell_late(kept, &now, to->told, take_told, &g);
+		remainders_tell(kept, late, &now, to->threshold, take_told, &g);
 	}
 	if (rc == 0 && (g.failed || now.failed || kept->failed))
 		rc = fault_set(f, FAULT_FULL, "not enough memory for the indicators");
@@ -499,8 +697,8 @@ static int take_workshops(const struct indicators *self, struct txn *t, struct f
 
 int public_facts_prepare(struct indicator_task *task)
 {
-	return kept_read(task->indicators, households_last(task->source.now_ms), &task->published,
-			 &task->fault);
+	return read_both(task->indicators, households_last(task->source.now_ms), &task->published,
+			 &task->late, &task->fault);
 }
 
 int public_facts_write(struct indicator_task *task, struct ledger *ledger)
@@ -517,7 +715,7 @@ int public_facts_write(struct indicator_task *task, struct ledger *ledger)
 	};
 	if (me && *me->region)
 		snprintf(g.region, sizeof g.region, "R%s", me->region);
-	const int rc = gather_rows(s, &task->published, &g, f) < 0
+	const int rc = gather_rows(s, &task->published, &task->late, &g, f) < 0
 			       ? -1
 			       : take_workshops(task->indicators, s->logs, &g, f);
 	if (rc == 0)

@@ -497,8 +497,10 @@ int snapshot_prepare_reply(struct indicator_task *task, const Trac__HorizonReque
 	if (task->entries_left == 0 && q->from && q->to
 	    && ask_reporting(task, q->from, q->to, f) < 0)
 		return -1;
-	task->households_text.max = HOUSEHOLDS_BYTES_MAX;
-	return page_households_read(task->indicators, &task->households_text, f);
+	task->households_text.max = task->late_text.max = HOUSEHOLDS_BYTES_MAX;
+	if (page_households_read(task->indicators, &task->households_text, f) < 0)
+		return -1;
+	return page_late_read(task->indicators, &task->late_text, f);
 }
 
 int snapshot_write_reply(struct indicator_task *task, struct ledger *ledger)
@@ -511,6 +513,8 @@ int snapshot_write_reply(struct indicator_task *task, struct ledger *ledger)
 	horizon_write(&task->snapshot->text, &text);
 	r.has_households = households->used > 0;
 	r.households = (ProtobufCBinaryData){ households->used, households->data };
+	r.has_late = task->late_text.used > 0;
+	r.late = (ProtobufCBinaryData){ task->late_text.used, task->late_text.data };
 	r.has_text = r.has_entries = r.has_left = r.has_threshold = true;
 	r.threshold = ledger_settings(ledger)->publish_threshold;
 	r.text = (ProtobufCBinaryData){ text.used, text.data };

@@ -213,7 +213,9 @@ static void task_destroy(void *work)
 		snapshot_unpin(task->indicators);
 	}
 	buffer_clear(&task->households_text);
+	buffer_clear(&task->late_text);
 	households_clear(&task->published);
+	households_clear(&task->late);
 	free(task);
 }
 

@@ -26,6 +26,7 @@ static void sums_add(struct sums *to, const struct facts_row *r)
 	}
 	to->withdrawn += r->withdrawn;
 	to->late = to->late || r->late;
+	to->has_unplaced = to->has_unplaced || r->has_unplaced;
 }
 
 static void households_never(struct sums *of)
@@ -50,13 +51,14 @@ static unsigned quarters_told(const struct counts *n, unsigned told)
 static bool is_of(const struct facts_row *r, const char *territory, bool by_quarter)
 {
 	if (r->months)
-		return !strcmp(r->place, territory) && (r->months == 3) == by_quarter;
+		return !strcmp(r->place, territory) &&
+		       (r->months == 12 || (r->months == 3) == by_quarter);
 	return !strcmp(territory, AREA_COUNTRY) || place_holds(territory, r->place);
 }
 
 static void add_times(struct counts *out, const struct facts_row *r)
 {
-	if (r->month + (r->months == 3 ? 2u : 0u) < out->first ||
+	if (r->months == 12 || r->month + (r->months == 3 ? 2u : 0u) < out->first ||
 	    r->month >= out->first + out->months)
 		return;
 	sums_add(&out->quarter[r->month / 3 - out->first / 3], r);
@@ -144,7 +146,7 @@ static void qualify_sums(const struct facts_figures *g, struct sums *s, unsigned
 			.from = from, .to = to, .place = place, .counted = t->never ? 0 : t->is,
 			.is_partial = g->waiting || from < g->since * 12u || t->never ||
 				      g->omits_devices || (of_households && s->late),
-			.withdrawn = s->withdrawn,
+			.withdrawn = s->withdrawn, .has_unplaced = s->has_unplaced,
 			.is_secret = t->secret && !t->never,
 		};
 		const struct qualified q = public_number_qualify(&number, &g->backlog, g->told);
@@ -177,7 +179,7 @@ void counts_make(const struct facts_figures *g, const struct choice *c, struct c
 	set_period(g, c, out);
 	for (uint32_t i = 0; i < g->count; i++) {
 		const struct facts_row *r = &g->row[i];
-		const unsigned last = r->month + (r->months == 3 ? 2 : 0);
+		const unsigned last = r->month + (r->months ? r->months - 1u : 0);
 		if (is_of(r, AREA_COUNTRY, false))
 			sums_add(&out->programme, r);
 		if (is_of(r, AREA_COUNTRY, false) && last <= FNE_LAST_MONTH)

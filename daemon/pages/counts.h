@@ -29,7 +29,7 @@ struct sums {
 	 * reported. Any of them may belong to this territory. */
 	uint64_t unattributed;
 	uint64_t withdrawn;
-	bool late;                     /* as in struct facts_row */
+	bool late, has_unplaced;       /* as in struct facts_row */
 };
 
 struct counts {

@@ -43,9 +43,10 @@ enum facts_number {
  * row. */
 struct facts_row {
 	uint16_t month;                /* year * 12 + month - 1 */
-	uint8_t months;                /* of households: so many from that one on; 0: of others */
+	uint8_t months;                /* of households: as in struct household_told; 0: of others */
 	bool secret;                   /* the numbers are only lower bounds, usually 0 */
 	bool late;                     /* of households: more were given than were counted */
+	bool has_unplaced;             /* workshops there gave devices without a département */
 	char place[4];                 /* "31"; "": not known; of households also "R76" and "FR" */
 	uint32_t number[FACTS_NUMBERS];
 	uint32_t withdrawn;            /* of households: hand-overs that no longer count */

@@ -61,8 +61,7 @@ struct cells {
 	struct cell cell[CELLS_MAX];
 };
 
-/* "R76"; "": it is in no region. */
-static void region_write(const char *place, char out[4])
+void household_region(const char *place, char out[4])
 {
 	const char *region = *place == 'R' ? place + 1 : department_region(place);
 	snprintf(out, 4, "%s%.2s", *region ? "R" : "", region);
@@ -103,7 +102,7 @@ static void cells_fill(struct cells *c, const struct households *h, unsigned fir
 		const struct household_row *r = &h->row[i];
 		if (r->month < first || r->month > last)
 			continue;
-		region_write(r->place, in);
+		household_region(r->place, in);
 		if ((region && strcmp(region, in) != 0) || (!late && is_late(h, r)))
 			continue;
 		struct cell *to = cell_of(c, region ? r->place : in);

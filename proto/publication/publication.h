@@ -113,7 +113,7 @@ bool household_is_safe(int64_t given, int64_t households, unsigned threshold);
 /* A published or secret count. */
 struct household_told {
 	uint16_t month; /* the first */
-	uint8_t months; /* 1, or 3 for a département */
+	uint8_t months; /* 1; 3 for a département; 12 for what a year adds to those */
 	char place[4];  /* "FR", "R76", "31"; "": not known, or in no region */
 	bool secret;
 	bool late;                      /* has more hand-overs than when it was frozen */
@@ -129,6 +129,48 @@ void households_tell(const struct households *h, unsigned last, unsigned thresho
 void households_tell_late(const struct households *kept, const struct households *now,
 			  unsigned last, void tell(void *ctx, const struct household_told *t),
 			  void *ctx);
+/* Writes the region of a place, such as "R76", or "" if it is in none. */
+void household_region(const char *place, char out[4]);
+
+/*
+ * --- the remainders of a year (doc/spec/indicators.md#the-total-of-a-year) ---
+ *
+ * Once a year has ended, the hand-overs of a territory that none of its exact counts covers form a
+ * remainder, whose count is published as a rounded lower bound. Later hand-overs form further
+ * remainders. No hand-over is in two of them, so that no two bounds can be subtracted.
+ *
+ * Remainders are computed from two tables that only grow, and therefore never change. `kept` is the
+ * table above. `late` has the hand-overs that each monthly count found in addition to the first
+ * count of their month, by département.
+ */
+
+/* Adds the hand-overs that neither table has, and sets late->until to kept->until. */
+void remainders_keep(struct households *late, const struct households *kept,
+		     const struct households *now);
+/* Appends the newer rows of another hub, for the months on which both hubs agree, and counts the
+ * other months. Returns false, and changes nothing, if those rows would overstate a count. */
+bool remainders_adopt(struct households *late, const struct households *kept,
+		      const struct households *other_late, const struct households *other_kept,
+		      const struct households *now);
+
+/* A term of the total of a year. */
+struct year_term {
+	uint16_t year;
+	uint16_t kept; /* as in struct household_row */
+	char place[4];
+	uint32_t of[HOUSEHOLD_NUMBERS];
+	const struct households *rows; /* of a remainder; NULL for a sum of exact counts */
+};
+
+/* Visits the terms of a year, as of late->until, in the order in which they were fixed. */
+void remainders_visit(const struct households *kept, const struct households *late, unsigned year,
+		      unsigned threshold, void visit(void *ctx, const struct year_term *t),
+		      void *ctx);
+/* Visits, with `months` set to 12, what each year adds to the counts that households_tell() and
+ * households_tell_late() visit for it. */
+void remainders_tell(const struct households *kept, const struct households *late,
+		     const struct households *now, unsigned threshold,
+		     void tell(void *ctx, const struct household_told *t), void *ctx);
 
 /*
  * --- snapshots, which the code calls horizons ---

@@ -30,10 +30,14 @@ struct claim {
 	bool is_bound, can_be_less, can_be_more;
 	int least, most;               /* a truth must reach down and up to these */
 	int terms, *index;             /* owned */
+	bool is_rounded;               /* it lists its columns itself, and lies in least to most */
+	int row;                       /* of the solver */
 };
 
 struct disclosure {
 	unsigned cells, claims;
+	unsigned told;                 /* the claims that follow are those about single cells */
+	glp_prob *lp;                  /* owned */
 	struct cell cell[CELLS];
 	struct claim claim[CLAIMS];
 };
@@ -49,20 +53,25 @@ void disclosure_destroy(struct disclosure *d)
 {
 	for (unsigned i = 0; i < d->claims; i++)
 		free(d->claim[i].index);
+	if (d->lp)
+		glp_delete_prob(d->lp);
 	free(d);
 }
 
 void disclosure_given(struct disclosure *d, unsigned edition, unsigned month, const char *place,
 		      unsigned given, unsigned returned)
 {
+	if (edition > 0 && given + returned == 0)
+		return;
 	for (unsigned i = 0; i < d->cells; i++) {
 		const struct cell *c = &d->cell[i];
 		if (c->edition == edition && c->month == month && !strcmp(c->place, place))
 			return;
 	}
 	assert(d->cells < CELLS);
+	const int column = 1 + (int)d->cells * HOUSEHOLD_NUMBERS;
 	struct cell *to = &d->cell[d->cells++];
-	*to = (struct cell){ edition, month, "", (int)given, (int)returned, 0, NULL };
+	*to = (struct cell){ edition, month, "", (int)given, (int)returned, column, NULL };
 	snprintf(to->place, sizeof to->place, "%s", place);
 	to->region = department_region(to->place);
 }
@@ -96,6 +105,25 @@ void disclosure_add_bound(struct disclosure *d, unsigned number, unsigned first,
 	disclosure_add(d, number, 0, 0, first, last, territory, DISCLOSURE_SECRET);
 	claim_add(d, (struct claim){ number, 0, 0, first, last, .value = bound, .is_bound = true },
 		  territory);
+}
+
+void disclosure_add_rounded(struct disclosure *d, unsigned number,
+			    const struct disclosure_part *part, unsigned count, int64_t bound,
+			    int64_t least, int64_t most)
+{
+	assert(d->claims < CLAIMS);
+	struct claim *k = &d->claim[d->claims++];
+	*k = (struct claim){ number, .value = bound, .is_bound = true, .is_rounded = true,
+			     .least = (int)least, .most = (int)most };
+	k->index = calloc(d->cells + 1, sizeof *k->index);
+	assert(k->index);
+	for (unsigned i = 0; i < d->cells * count; i++) {
+		const struct cell *c = &d->cell[i / count];
+		const struct disclosure_part *p = &part[i % count];
+		if (c->month == p->month && !strcmp(c->place, p->place) &&
+		    c->edition >= p->first_edition && c->edition <= p->last_edition)
+			k->index[++k->terms] = c->column + (int)number;
+	}
 }
 
 /* --- reading --- */
@@ -201,7 +229,7 @@ static void claim_list(const struct disclosure *d, struct claim *k)
 	assert(k->index);
 	for (unsigned i = 0; i < d->cells; i++) {
 		const struct cell *c = &d->cell[i];
-		if (is_of(c, k) && (k->number == HOUSEHOLD_ALL || !c->edition))
+		if (is_of(c, k))
 			k->index[++k->terms] = c->column + (int)k->number;
 	}
 }
@@ -225,13 +253,13 @@ static void part_enter(glp_prob *lp, int whole)
 static void cells_enter(struct disclosure *d, glp_prob *lp)
 {
 	for (unsigned i = 0; i < d->cells; i++) {
-		struct cell *c = &d->cell[i];
-		c->column = glp_add_cols(lp, HOUSEHOLD_NUMBERS);
+		const struct cell *c = &d->cell[i];
+		glp_add_cols(lp, HOUSEHOLD_NUMBERS);
 		for (int k = 0; k < HOUSEHOLD_NUMBERS; k++)
 			glp_set_col_bnds(lp, c->column + k,
 					 c->given + c->returned ? GLP_DB : GLP_FX,
 					 -c->returned, c->given);
-		for (int k = 0; k + 1 < HOUSEHOLD_NUMBERS && !c->edition; k++)
+		for (int k = 0; k + 1 < HOUSEHOLD_NUMBERS && c->given && !c->returned; k++)
 			part_enter(lp, c->column + k);
 	}
 }
@@ -292,11 +320,31 @@ static void cells_claim(struct disclosure *d)
 	}
 }
 
+/* Returns how many of the secret claims from `first` on are known to be out of their range. */
+static unsigned claims_try(struct disclosure *d, unsigned first)
+{
+	unsigned leaks = 0;
+	for (unsigned i = first; i < d->claims; i++) {
+		const struct claim *k = &d->claim[i];
+		if (k->value != DISCLOSURE_SECRET)
+			continue;
+		if (!k->can_be_less)
+			claim_try(d, d->lp, k, GLP_MIN);
+		if (!k->can_be_more)
+			claim_try(d, d->lp, k, GLP_MAX);
+		if ((!k->can_be_less || !k->can_be_more) && leaks++ < 5)
+			printf("%s of %u-%02u to %u-%02u, edition %u: known to be %s than %d\n", k->territory,
+			       k->first / 12, k->first % 12 + 1, k->last / 12, k->last % 12 + 1,
+			       k->last_edition, k->can_be_less ? "less" : "more",
+			       k->can_be_less ? k->most : k->least);
+	}
+	return leaks;
+}
+
 unsigned disclosure_find(struct disclosure *d, unsigned threshold, unsigned *secret)
 {
-	glp_prob *lp = glp_create_prob();
-	const unsigned told = d->claims;
-	unsigned leaks = 0;
+	glp_prob *lp = d->lp = glp_create_prob();
+	const unsigned told = d->told = d->claims;
 	double *one = calloc(d->cells + 1, sizeof *one);
 	*secret = 0;
 	assert(one);
@@ -306,7 +354,8 @@ unsigned disclosure_find(struct disclosure *d, unsigned threshold, unsigned *sec
 	cells_claim(d);
 	for (unsigned i = 0; i < d->claims; i++) {
 		struct claim *k = &d->claim[i];
-		claim_list(d, k);
+		if (!k->is_rounded)
+			claim_list(d, k);
 		if (k->value == DISCLOSURE_SECRET) {
 			const int all = devices_of(d, k);
 			const int most = (int)threshold < all ? (int)threshold : all;
@@ -318,27 +367,24 @@ unsigned disclosure_find(struct disclosure *d, unsigned threshold, unsigned *sec
 			k->can_be_less = k->can_be_more = k->number != HOUSEHOLD_ALL;
 			continue;
 		}
-		const int row = glp_add_rows(lp, 1);
+		const int row = k->row = glp_add_rows(lp, 1);
 		glp_set_mat_row(lp, row, k->terms, k->index, one);
 		glp_set_row_bnds(lp, row, k->is_bound ? GLP_LO : GLP_FX, (double)k->value,
 				 (double)k->value);
 	}
 	glp_std_basis(lp);
-	for (unsigned i = 0; i < d->claims; i++) {
-		const struct claim *k = &d->claim[i];
-		if (k->value != DISCLOSURE_SECRET)
-			continue;
-		if (!k->can_be_less)
-			claim_try(d, lp, k, GLP_MIN);
-		if (!k->can_be_more)
-			claim_try(d, lp, k, GLP_MAX);
-		if ((!k->can_be_less || !k->can_be_more) && leaks++ < 5)
-			printf("%s of %u-%02u to %u-%02u, edition %u: known to be %s than %d\n", k->territory,
-			       k->first / 12, k->first % 12 + 1, k->last / 12, k->last % 12 + 1,
-			       k->last_edition, k->can_be_less ? "less" : "more",
-			       k->can_be_less ? k->most : k->least);
-	}
-	glp_delete_prob(lp);
 	free(one);
-	return leaks;
+	return claims_try(d, 0);
+}
+
+unsigned disclosure_find_aware(struct disclosure *d)
+{
+	for (unsigned i = 0; i < d->claims; i++) {
+		struct claim *k = &d->claim[i];
+		if (k->is_rounded)
+			glp_set_row_bnds(d->lp, k->row, k->least < k->most ? GLP_DB : GLP_FX,
+					 k->least, k->most);
+		k->can_be_less = k->can_be_more = i < d->told;
+	}
+	return claims_try(d, d->told);
 }

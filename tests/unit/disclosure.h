@@ -5,6 +5,9 @@
  * truth that agrees with it. There has to be one in which a secret number is not small, one in
  * which the rest of its devices is not, and for each month and département one in which not
  * everybody who got a device there is poor. This also holds for the network's total.
+ *
+ * A second attempt is that of a reader who also knows how bounds are rounded, and so learns upper
+ * bounds. That reader must still be unable to show that everybody in a month and département is poor.
  */
 #ifndef TRAC_TESTS_DISCLOSURE_H
 #define TRAC_TESTS_DISCLOSURE_H
@@ -28,11 +31,23 @@ void disclosure_add(struct disclosure *d, unsigned number, unsigned first_editio
 /* The same for a lower bound on the first count of these months. */
 void disclosure_add_bound(struct disclosure *d, unsigned number, unsigned first, unsigned last,
 			  const char *territory, int64_t bound);
+/* The devices of a month and a département, from one edition to another. */
+struct disclosure_part {
+	unsigned first_edition, last_edition, month;
+	char place[4];
+};
+/* A published lower bound on a sum of such parts. A reader who knows the rule also learns that the
+ * sum lies between `least` and `most`. */
+void disclosure_add_rounded(struct disclosure *d, unsigned number,
+			    const struct disclosure_part *part, unsigned count, int64_t bound,
+			    int64_t least, int64_t most);
 /* Reads a table: CSV with a first line of names, as on the pages or in publications. first, last
  * and territory are those of the lines that do not name their own. */
 void disclosure_read(struct disclosure *d, const char *csv, unsigned first, unsigned last,
 		     const char *territory);
 /* Returns how much is known that should not be, and prints some. secret: how many numbers are. */
 unsigned disclosure_find(struct disclosure *d, unsigned threshold, unsigned *secret);
+/* The second attempt, which may follow the first. */
+unsigned disclosure_find_aware(struct disclosure *d);
 
 #endif

@@ -15,12 +15,12 @@ struct publishing {
 	/* months are year * 12 + month - 1: those of all years that are published in part */
 	unsigned first, months;
 	unsigned places;
-	char place[PUBLISH_PLACES_MAX][4]; /* "": not known */
-	uint8_t order[PUBLISH_PLACES_MAX]; /* of place, by their codes */
-	uint64_t *value;                   /* owned; of a number, month and place */
-	struct backlog backlog;            /* owned */
-	bool omits_devices;                /* some have too many events to be counted */
-	struct households households;      /* up to the month `told` */
+	char place[PUBLISH_PLACES_MAX][4];  /* "": not known */
+	uint8_t order[PUBLISH_PLACES_MAX];  /* of place, by their codes */
+	uint64_t *value;                    /* owned; of a number or UNPLACED, month and place */
+	struct backlog backlog;             /* owned */
+	bool omits_devices;                 /* some have too many events to be counted */
+	struct households households, late; /* up to the month `told` */
 	unsigned told, told_count, told_room, reporting_count, reporting_room;
 	struct household_told *household; /* owned, like the next */
 	struct reporting_in {

@@ -16,6 +16,8 @@
 #include "proto/wire/unpack.h"
 
 #define YEARS_MAX 30
+/* One more number: the hand-overs without a département, by the place of their workshop. */
+#define UNPLACED PUBLISHED_COUNT
 
 void publish_clear(struct publishing *p)
 {
@@ -23,6 +25,7 @@ void publish_clear(struct publishing *p)
 	free(p->household);
 	free(p->reporting);
 	households_clear(&p->households);
+	households_clear(&p->late);
 	backlog_clear(&p->backlog);
 }
 
@@ -57,6 +60,23 @@ static uint64_t *value_at(const struct publishing *p, unsigned number, unsigned 
 	return &p->value[(number * p->months + month - p->first) * PUBLISH_PLACES_MAX + place];
 }
 
+static int value_add(struct publishing *p, unsigned number, unsigned month, const char *code,
+		     uint64_t value, struct fault *f)
+{
+	int place = place_find(p, code);
+	if (place < 0 && p->places == PUBLISH_PLACES_MAX)
+		return fault_set(f, FAULT_LIMIT,
+			"cannot publish: the indicators cover more than the limit of %d "
+			"départements",
+				 PUBLISH_PLACES_MAX);
+	if (place < 0) {
+		place = (int)p->places++;
+		snprintf(p->place[place], sizeof *p->place, "%.3s", code);
+	}
+	*value_at(p, number, month, (unsigned)place) += value;
+	return 0;
+}
+
 /* The place of a group such as "2026-03|31"; NULL: it is none. */
 static const char *group_place(const Trac__Figure *figure, unsigned *month)
 {
@@ -81,17 +101,8 @@ static int numbers_take(struct publishing *p, const Trac__IndicatorReply *r, str
 		if (!code || number == PUBLISHED_COUNT || month < p->first ||
 		    month >= p->first + p->months)
 			continue;
-		int place = place_find(p, code);
-		if (place < 0 && p->places == PUBLISH_PLACES_MAX)
-			return fault_set(f, FAULT_LIMIT,
-				"cannot publish: the indicators cover more than the limit of %d "
-				"départements",
-					 PUBLISH_PLACES_MAX);
-		if (place < 0) {
-			place = (int)p->places++;
-			snprintf(p->place[place], sizeof *p->place, "%.3s", code);
-		}
-		*value_at(p, number, month, (unsigned)place) += one->numerator;
+		if (value_add(p, number, month, code, one->numerator, f) < 0)
+			return -1;
 	}
 	return 0;
 }
@@ -137,6 +148,37 @@ static int numbers_ask(const char *home, struct publishing *p, unsigned first, b
 	return rc;
 }
 
+/* If a month has reported hand-overs without a département, asks where their workshops are. */
+static int unplaced_ask(const char *home, struct publishing *p, unsigned month, struct fault *f)
+{
+	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
+	Trac__GroupBy destination = TRAC__GROUP_BY__BY_DESTINATION;
+	const struct backlog_scope scope = { .from = month, .to = month };
+	const int nowhere = place_find(p, "");
+	char name[8], code[4], *id = (char *)published_figure[PUBLISHED_GIVEN].id;
+	if (nowhere < 0 || *value_at(p, PUBLISHED_GIVEN, month, (unsigned)nowhere) <=
+			   backlog_select(&p->backlog, &scope).unattributed)
+		return 0;
+	month_name(month, name);
+	q.n_figure = q.n_then_by = 1;
+	q.figure = &id;
+	q.from = q.to = name;
+	q.by = TRAC__GROUP_BY__BY_DEPARTMENT;
+	q.then_by = &destination;
+	Trac__Reply *r = figures_take(home, p, &q, f);
+	int rc = r ? 0 : -1;
+	for (size_t i = 0; rc == 0 && i < r->indicators->n_figure; i++) {
+		const Trac__Figure *one = r->indicators->figure[i];
+		const char *end = one->group ? strchr(one->group, GROUP_SEPARATOR) : NULL;
+		if (!end || end[1] || !one->numerator)
+			continue;
+		snprintf(code, sizeof code, "%.*s", (int)(end - one->group), one->group);
+		rc = value_add(p, UNPLACED, month, code, one->numerator, f);
+	}
+	unpack_free(r);
+	return rc;
+}
+
 /* --- households --- */
 
 static void household_take(void *ctx, const struct household_told *t)
@@ -167,13 +209,18 @@ static int households_find(struct publishing *p, struct fault *f)
 			households_add(&now, &r);
 	}
 	households_omit_unattributed(&now, &p->backlog);
-	if (p->households.count == 0)
+	if (p->households.count == 0) {
 		households_keep(&p->households, &now, p->told, p->threshold);
-	else if (p->households.until < p->told)
+		p->late.until = (uint16_t)p->told;
+	} else if (p->households.until < p->told) {
 		p->told = p->households.until;
+	}
+	if (p->late.until > p->told)
+		p->late.until = (uint16_t)p->told;
 	p->households.failed = p->households.failed || now.failed;
 	households_tell(&p->households, p->told, p->threshold, household_take, p);
 	households_tell_late(&p->households, &now, p->told, household_take, p);
+	remainders_tell(&p->households, &p->late, &now, p->threshold, household_take, p);
 	households_clear(&now);
 	return p->households.failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
 }
@@ -272,6 +319,10 @@ static int numbers_read(const char *home, struct publishing *p, struct fault *f)
 		if (numbers_ask(home, p, p->first + i / 2 * 12, i % 2, f) < 0)
 			return -1;
 	}
+	for (unsigned month = p->first; month < p->first + p->months; month++) {
+		if (unplaced_ask(home, p, month, f) < 0)
+			return -1;
+	}
 	for (unsigned i = 0; i < p->places; i++) {
 		unsigned at = i;
 		for (; at > 0 && strcmp(p->place[p->order[at - 1]], p->place[i]) > 0; at--)
@@ -291,7 +342,7 @@ int publish_table(const char *home, bool shows_progress, struct publishing *p, s
 	if (p->months > YEARS_MAX * 12)
 		return fault_set(f, FAULT_LIMIT, "cannot publish more than 30 years at once. "
 						 "Choose a later start with --from");
-	p->value = calloc((size_t)PUBLISHED_COUNT * p->months * PUBLISH_PLACES_MAX,
+	p->value = calloc((size_t)(UNPLACED + 1) * p->months * PUBLISH_PLACES_MAX,
 			  sizeof *p->value);
 	if (!p->value)
 		return fault_set(f, FAULT_IO, "not enough memory");
@@ -305,20 +356,21 @@ int publish_table(const char *home, bool shows_progress, struct publishing *p, s
 
 /* --- lines --- */
 
-/* Sums the published numbers of the period. The sum is 0 if it is withheld, or if one of its months
- * is not published yet. */
+/* Sums the published numbers of the period. The sum is 0 if it is withheld, or if it lies within
+ * one year and one of its months is not published yet. */
 static void household_sum(const struct published_line *line, unsigned number,
 			  struct public_number *out)
 {
 	const struct publishing *p = line->all;
 	const bool by_quarter = !strcmp(line->level, "departement");
 	const char *place = out->place;
-	if (line->to > p->told || (by_quarter && (line->from % 3 != 0 || line->to % 3 != 2)))
+	if (line->from / 12 == line->to / 12 &&
+	    (line->to > p->told || (by_quarter && (line->from % 3 != 0 || line->to % 3 != 2))))
 		return;
 	for (unsigned i = 0; i < p->told_count; i++) {
 		const struct household_told *t = &p->household[i];
-		if (t->month < line->from || t->month > line->to || strcmp(t->place, place) != 0 ||
-		    (t->months == 3) != by_quarter)
+		if (t->month < line->from || t->month + t->months - 1u > line->to ||
+		    strcmp(t->place, place) != 0 || (t->months < 12 && (t->months == 3) != by_quarter))
 			continue;
 		out->is_secret |= t->secret;
 		out->is_partial |= t->late;
@@ -358,6 +410,7 @@ int64_t published_value(const struct published_line *line, unsigned column,
 			 published_figure[number].by_household ? BASIS_RECIPIENT : BASIS_WORKSHOP,
 		.from = line->from, .to = line->to, .is_partial = line->all->omits_devices,
 		.place = strcmp(line->code, "ND") ? line->code : "",
+		.has_unplaced = places_sum(line, UNPLACED) > 0,
 	};
 	/* whoever wants data knows where to look for them otherwise */
 	if (number == PUBLISHED_DATA_LEFT && strcmp(line->code, "FR") != 0) {

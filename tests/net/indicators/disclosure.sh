@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Nobody can compute who was poor from all that a hub publishes: the downloads of its pages for all
-# periods and territories, and two publications. What both tell is the same.
+# periods and territories, two publications and signed reports. What both tell is the same.
 # area: indicators
 # cost: light
 set -euo pipefail
@@ -79,6 +79,17 @@ trac occitanie indicators --publish "$WORK/year" --from "$last-01" --to "$last-1
 trac occitanie indicators --publish "$WORK/part" --from "$last-03" --to "$last-08" >/dev/null
 cp "$WORK/year/indicateurs.csv" "$out/published-year.csv"
 cp "$WORK/part/indicateurs.csv" "$out/published-part.csv"
+for place in $places; do
+	for period in "$last-01 $last-12" "$last-04 $last-12"; do
+		trac occitanie report --from "${period% *}" --to "${period#* }" --department "$place" \
+			--pdf "$WORK/$place-${period% *}.pdf" --json |
+			jq -r --arg line "${period/ /,},$place" '.figures[] |
+				select(.id == "low_income_residents").period |
+				"\($line),\(.value // "secret"),\(.status)\r"'
+	done
+done | sed '1i periode_debut,periode_fin,territoire_code,remis_menages_modestes,given_status\r' \
+	>"$out/published-reports.csv"
+grep -q ',[0-9]*,at_least' "$out/published-reports.csv" || fail "no report has a remainder"
 DISCLOSURE=$out "$BUILD/unit/test_disclosure" >"$WORK/said" 2>&1 || fail "$(cat "$WORK/said")"
 grep '^fetched:' "$WORK/said" || fail "nothing was checked: $(cat "$WORK/said")"
 

@@ -1,7 +1,7 @@
 /*
- * The disclosure check of pages and publications: from twelve editions together, with what was
- * returned and recorded late in between, nobody can compute who got a device because of a low
- * income. With DISCLOSURE=DIR it reads the tables that tests/net/indicators/disclosure.sh
+ * The disclosure check of pages and publications: from all editions of a year together, with what
+ * was returned, recorded late and imported in between, nobody can compute who got a device because
+ * of a low income. With DISCLOSURE=DIR it reads the tables that tests/net/indicators/disclosure.sh
  * fetched there.
  */
 /* cost: heavy short unsanitized */
@@ -65,9 +65,12 @@ static void what_follows_is_found(void **state)
 	disclosure_destroy(d);
 }
 
-/* --- twelve editions --- */
+/* --- all editions of a year --- */
 
 #define MONTHS 12
+#define EDITIONS 16
+/* In this edition, a workshop moves in with its history. */
+#define IMPORT 13
 #define PLACES 15
 
 static const char *const place[PLACES] = {
@@ -80,6 +83,8 @@ struct density {
 	const char *name;
 	unsigned zeros, most, poor;
 	const char *only;              /* the places that give anything, as " 31 - "; NULL: all */
+	unsigned calm;                 /* the higher, the rarer are returns and late records */
+	bool imports;                  /* the first quarter arrives only after the year */
 };
 
 static bool is_active(const struct density *like, const char *code)
@@ -89,7 +94,15 @@ static bool is_active(const struct density *like, const char *code)
 	return !like->only || strstr(like->only, word);
 }
 
+/* How the year is published. The product has REMAINDERS; the last two must fail. */
+enum year_rule { MONTHS_ONLY, REMAINDERS, WITHOUT_MARGIN, RUNNING_TOTAL };
+
 struct world {
+	enum year_rule rule;
+	unsigned first_month;              /* the earlier ones are unknown until IMPORT */
+	struct household_row seen[EDITIONS][MONTHS][PLACES];   /* the truth at each edition */
+	unsigned remainders;
+	struct households late_rows;
 	struct disclosure *d;
 	struct household_row truth[MONTHS][PLACES];
 	struct households kept;
@@ -98,6 +111,12 @@ struct world {
 	struct household_told before[MONTHS * PLACES * 4];
 	unsigned edition;
 };
+
+/* The edition that first counts a month. */
+static unsigned counted_in(const struct world *w, unsigned month)
+{
+	return month < w->first_month ? IMPORT : month;
+}
 
 static unsigned part(unsigned of, unsigned percent)
 {
@@ -120,13 +139,15 @@ static void give(struct household_row *r, unsigned devices, unsigned poor)
  * that was offline. */
 static void change_late(struct world *w, unsigned edition, const struct density *like)
 {
-	for (unsigned i = 0; i < edition * PLACES; i++) {
+	for (unsigned i = 0; i < MONTHS * PLACES; i++) {
 		struct household_row *r = &w->truth[i / PLACES][i % PLACES];
-		if (!is_active(like, r->place))
+		if (counted_in(w, i / PLACES) >= edition || !is_active(like, r->place))
 			continue;
-		const unsigned back = r->given > 0 && dice(8) == 0;
-		const unsigned more = dice(8) == 0 ? 1 + (unsigned)dice(2) :
-				      dice(20) == 0 ? like->most : 0;
+		const unsigned back = r->given > 0 && dice(8 * like->calm + 8) == 0;
+		unsigned more = dice(8 * like->calm + 8) == 0 ? 1 + (unsigned)dice(2) :
+				dice(20 * like->calm + 20) == 0 ? like->most : 0;
+		if (edition == IMPORT && w->first_month && !strcmp(r->place, "31"))
+			more += (unsigned)dice(4);
 		if (back) {
 			const bool poor = dice(r->given) < r->of[HOUSEHOLD_ALL];
 			r->given--;
@@ -145,7 +166,8 @@ static void take_told(void *ctx, const struct household_told *t)
 	uint32_t late = 0;
 	for (unsigned i = 0; i < w->kept.count; i++) {
 		const struct household_row *r = &w->kept.row[i];
-		if (r->month == t->month && r->kept == JANUARY + w->edition && r->kept > r->month &&
+		if (r->month == t->month && r->kept == JANUARY + w->edition &&
+		    w->edition > counted_in(w, r->month - JANUARY) &&
 		    (!strcmp(t->place, "FR") || !strcmp(t->place, r->place)))
 			late += r->of[HOUSEHOLD_ALL];
 	}
@@ -162,7 +184,7 @@ static void take_told(void *ctx, const struct household_told *t)
 	}
 	/* what a region had none of before has only come late */
 	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS &&
-	     t->month + t->months - 1u == JANUARY + w->edition; k++) {
+	     counted_in(w, t->month + t->months - 1u - JANUARY) == w->edition; k++) {
 		const unsigned last = t->month + t->months - 1u;
 		if (t->secret)
 			disclosure_add_bound(w->d, k, t->month, last, t->place, t->of[k]);
@@ -173,13 +195,152 @@ static void take_told(void *ctx, const struct household_told *t)
 	w->before[w->told++] = *t;
 }
 
+static unsigned place_index(const char *code)
+{
+	unsigned i = 0;
+	while (strcmp(place[i], code) != 0)
+		i++;
+	return i;
+}
+
+/* The true count of some parts. Edition 0 of a part is the first count of its month. */
+static int64_t true_sum(const struct world *w, const struct disclosure_part *part, unsigned count,
+			unsigned number)
+{
+	int64_t sum = 0;
+	for (const struct disclosure_part *p = part; p < part + count; p++) {
+		const unsigned month = p->month - JANUARY, at = place_index(p->place);
+		const unsigned last = p->last_edition ? p->last_edition : counted_in(w, month);
+		sum += w->seen[last][month][at].of[number];
+		if (p->first_edition)
+			sum -= w->seen[p->first_edition - 1][month][at].of[number];
+	}
+	return sum;
+}
+
+static struct disclosure_part make_part(unsigned first, unsigned last, unsigned month,
+					const char *code)
+{
+	struct disclosure_part p = { first, last, month, "" };
+	snprintf(p.place, sizeof p.place, "%s", code);
+	return p;
+}
+
+static int64_t rounded(int64_t given, int64_t poor)
+{
+	const int64_t bound = poor < given - THRESHOLD ? poor : given - THRESHOLD;
+	return bound > 0 ? bound / THRESHOLD * THRESHOLD : 0;
+}
+
+/* Adds a rounded bound, which left at most that margin. A return that a late record offsets can put
+ * the truth outside the range that the reader infers, and the range is then widened. */
+static void add_rounded(struct world *w, const struct disclosure_part *part, unsigned count,
+			unsigned number, int64_t given, int64_t bound, int64_t margin)
+{
+	const int64_t truth = true_sum(w, part, count, number);
+	const int64_t least = bound < truth ? bound : truth;
+	const int64_t most = bound == rounded(given, given) ? given : bound + THRESHOLD - 1 + margin;
+	if (truth >= 0)
+		disclosure_add_rounded(w->d, number, part, count, least, least,
+				       most > truth ? most : truth);
+}
+
+/* A late row has the changes of its month and place since their previous row. */
+static struct disclosure_part part_of_row(const struct world *w, const struct household_row *r)
+{
+	const unsigned first = counted_in(w, r->month - JANUARY), edition = r->kept - JANUARY;
+	unsigned since = first;
+	for (unsigned i = 0; i < w->late_rows.count; i++) {
+		const struct household_row *other = &w->late_rows.row[i];
+		if (other->month == r->month && other->kept < r->kept &&
+		    !strcmp(other->place, r->place))
+			since = other->kept - JANUARY;
+	}
+	return edition == first ? make_part(0, 0, r->month, r->place) :
+				  make_part(since + 1, edition, r->month, r->place);
+}
+
+/* The public number of devices in one territory that are outside another, up to the threshold. */
+static int64_t few_outside(const struct world *w, const char *around, const char *territory)
+{
+	int64_t given = 0;
+	for (unsigned i = 0; i < w->kept.count + w->late_rows.count; i++) {
+		const struct household_row *r = i < w->kept.count ? &w->kept.row[i] :
+						&w->late_rows.row[i - w->kept.count];
+		if (*r->place != 'R' && area_contains(around, r->place) &&
+		    !area_contains(territory, r->place))
+			given += r->given;
+	}
+	return given < THRESHOLD ? given : THRESHOLD;
+}
+
+/* The largest margin that the reader must consider. */
+static int64_t largest_margin(const struct world *w, const char *territory)
+{
+	char region[4];
+	household_region(territory, region);
+	return *region ? few_outside(w, "FR", region) + few_outside(w, region, territory) : 0;
+}
+
+/* The reader is told each remainder and its devices, which is more than the yearly totals show. */
+static void take_term(void *ctx, const struct year_term *t)
+{
+	struct world *w = ctx;
+	struct disclosure_part part[EDITIONS * MONTHS * PLACES];
+	int64_t given = 0, stored[HOUSEHOLD_NUMBERS] = { 0 };
+	if (!t->rows || t->kept != JANUARY + w->edition)
+		return;
+	for (unsigned i = 0; i < t->rows->count; i++) {
+		part[i] = part_of_row(w, &t->rows->row[i]);
+		given += t->rows->row[i].given;
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			stored[k] += t->rows->row[i].of[k];
+	}
+	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
+		if (w->rule == WITHOUT_MARGIN)
+			add_rounded(w, part, t->rows->count, k, given, rounded(given, stored[k]), 0);
+		else
+			add_rounded(w, part, t->rows->count, k, given, t->of[k],
+				    largest_margin(w, t->place));
+	}
+	w->remainders++;
+}
+
+/* The year so far, rounded down. */
+static void take_running_total(struct world *w, const char *territory)
+{
+	struct disclosure_part part[MONTHS * PLACES];
+	unsigned count = 0;
+	int64_t given = 0;
+	for (unsigned i = 0; i < MONTHS * PLACES; i++) {
+		const struct household_row *r = &w->truth[i / PLACES][i % PLACES];
+		if (counted_in(w, i / PLACES) > w->edition || !area_contains(territory, r->place))
+			continue;
+		part[count++] = make_part(0, w->edition, r->month, r->place);
+		given += r->given;
+	}
+	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS && given > 0; k++)
+		add_rounded(w, part, count, k, given, rounded(given, true_sum(w, part, count, k)), 0);
+}
+
+static void take_year(struct world *w)
+{
+	if (w->rule == REMAINDERS || w->rule == WITHOUT_MARGIN) {
+		remainders_visit(&w->kept, &w->late_rows, JANUARY / 12, THRESHOLD, take_term, w);
+	} else if (w->rule == RUNNING_TOTAL && w->edition % 3 == 2) {
+		for (unsigned i = 0; i < PLACES; i++)
+			take_running_total(w, i ? place[i] : "FR");
+	}
+}
+
 /* Who sees all editions may even know what each region has recorded late, and when it was added. */
 static void take_late(struct world *w)
 {
 	for (unsigned i = 0; i < w->kept.count; i++) {
 		const struct household_row *r = &w->kept.row[i];
 		unsigned *since = NULL;
-		if (r->kept != JANUARY + w->edition || r->kept == r->month)
+		if (r->kept != JANUARY + w->edition ||
+		    w->edition == counted_in(w, r->month - JANUARY))
 			continue;
 		for (unsigned k = 0; k < PLACES && !since; k++) {
 			const char *region = department_region(place[k]);
@@ -187,8 +348,10 @@ static void take_late(struct world *w)
 				since = &w->since[r->month - JANUARY][k];
 		}
 		assert_non_null(since);
-		disclosure_add(w->d, HOUSEHOLD_ALL, *since + 1, w->edition, r->month, r->month,
-			       r->place, r->of[HOUSEHOLD_ALL]);
+		/* a part that returns have made negative is stored as 0 */
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS && r->of[k] > 0; k++)
+			disclosure_add(w->d, k, *since + 1, w->edition, r->month, r->month,
+				       r->place, r->of[k]);
 		*since = w->edition;
 		w->late++;
 	}
@@ -197,69 +360,130 @@ static void take_late(struct world *w)
 static void edition_make(struct world *w, const struct density *like)
 {
 	struct households now = { .count = 0 };
-	for (unsigned i = 0; i < PLACES; i++) {
-		struct household_row *r = &w->truth[w->edition][i];
-		r->month = (uint16_t)(JANUARY + w->edition);
-		snprintf(r->place, sizeof r->place, "%s", place[i]);
-		if (is_active(like, r->place) && dice(10) >= like->zeros)
+	for (unsigned i = 0; i < MONTHS * PLACES; i++) {
+		struct household_row *r = &w->truth[i / PLACES][i % PLACES];
+		const unsigned first = counted_in(w, i / PLACES);
+		r->month = (uint16_t)(JANUARY + i / PLACES);
+		snprintf(r->place, sizeof r->place, "%s", place[i % PLACES]);
+		if (first == w->edition && is_active(like, r->place) && dice(10) >= like->zeros)
 			give(r, (unsigned)dice(like->most) + 1, like->poor);
-		disclosure_given(w->d, 0, r->month, r->place, r->given, 0);
+		if (first == w->edition)
+			disclosure_given(w->d, 0, r->month, r->place, r->given, 0);
+		if (first <= w->edition)
+			households_add(&now, r);
 	}
-	for (unsigned i = 0; i <= w->edition * PLACES + PLACES - 1; i++)
-		households_add(&now, &w->truth[i / PLACES][i % PLACES]);
+	memcpy(w->seen[w->edition], w->truth, sizeof w->truth);
 	households_keep(&w->kept, &now, JANUARY + w->edition, THRESHOLD);
+	remainders_keep(&w->late_rows, &w->kept, &now);
 	households_clear(&now);
 	take_late(w);
 	households_tell(&w->kept, JANUARY + w->edition, THRESHOLD, take_told, w);
+	take_year(w);
 }
 
-static void check(const struct density *like)
+/* Returns how much the two attempts find. */
+static unsigned count_leaks(const struct density *like, unsigned seed, enum year_rule rule)
 {
 	struct world *w = calloc(1, sizeof *w);
 	unsigned secret;
 	assert_non_null(w);
+	dice_seed(seed);
 	w->d = disclosure_create();
-	for (w->edition = 0; w->edition < MONTHS; w->edition++) {
+	w->rule = rule;
+	w->first_month = like->imports ? 3 : 0;
+	for (w->edition = 0; w->edition < EDITIONS; w->edition++) {
 		change_late(w, w->edition, like);
 		edition_make(w, like);
 	}
 	const unsigned leaks = disclosure_find(w->d, THRESHOLD, &secret);
-	printf("%s: %u told, %u of them secret, %u late additions; known all the same: %u\n", like->name,
-	       w->told, secret / HOUSEHOLD_NUMBERS, w->late, leaks);
-	assert_int_equal(leaks, 0);
+	const unsigned aware = disclosure_find_aware(w->d);
+	if (!like->only || leaks + aware > 0)
+		printf("%s (seed %u): %u told, %u secret, %u late additions, %u remainders; "
+		       "leaks: %u and %u\n", like->name, seed, w->told, secret / HOUSEHOLD_NUMBERS,
+		       w->late, w->remainders, leaks, aware);
 	assert_true(like->only || secret / HOUSEHOLD_NUMBERS < w->told);
 	disclosure_destroy(w->d);
 	households_clear(&w->kept);
+	households_clear(&w->late_rows);
 	free(w);
+	return leaks + aware;
 }
 
-static void nothing_follows_from_twelve_editions(void **state)
+static void nothing_follows_from_all_editions(void **state)
 {
 	static const struct density like[] = {
-		{ "a first year", 7, 6, 60, NULL }, { "sparse", 4, 12, 80, NULL },
-		{ "between", 2, 40, 70, NULL }, { "nearly all poor", 1, 60, 96, NULL },
+		{ "a first year", 7, 6, 60, NULL, 0, false }, { "sparse", 4, 12, 80, NULL, 0, false },
+		{ "between", 2, 40, 70, NULL, 0, false },
+		{ "nearly all poor", 1, 60, 96, NULL, 0, false },
+		{ "imported", 4, 12, 80, NULL, 9, true },
 	};
+	unsigned leaks = 0;
 	(void)state;
-	for (unsigned i = 0; i < sizeof like / sizeof *like; i++) {
-		dice_seed(45 + i);
-		check(&like[i]);
-	}
+	for (unsigned i = 0; i < sizeof like / sizeof *like; i++)
+		leaks += count_leaks(&like[i], 45 + i, REMAINDERS);
+	assert_int_equal(leaks, 0);
 }
 
-/* Each workshop serves its own département, and some also record no place. */
-static void nothing_follows_in_a_network_of_one_to_three_workshops(void **state)
+#define SMALL_NETWORKS 84
+
+/* Each workshop serves its own département, and some also record no place. From SMALL_NETWORKS on,
+ * the networks have idle months and few corrections, or import their history, or both. */
+static struct density small_network(unsigned number)
 {
-	static const char *const network[] = {
+	static const char *const network[SMALL_NETWORKS / 12] = {
 		" 31 ", " 31 - ", " 31 82 ", " 31 35 ", " 09 31 82 ", " 31 82 35 - ", " 31 35 974 ",
 	};
 	static const unsigned most[] = { 3, 12, 40 }, poor[] = { 10, 60, 90, 100 };
+	const char *only = network[number % SMALL_NETWORKS / 12];
+	const unsigned is_calm = number / SMALL_NETWORKS % 2;
+	return (struct density){ only, 1 + 4 * is_calm, most[number % 3], poor[number / 3 % 4], only,
+				 9 * is_calm, number / SMALL_NETWORKS / 2 % 2 };
+}
+
+static void nothing_follows_in_a_network_of_one_to_three_workshops(void **state)
+{
 	(void)state;
-	const unsigned step = is_short_run ? 11 : 1;
-	for (unsigned i = 0; i < sizeof network / sizeof *network * 12; i += step) {
-		const char *only = network[i / 12];
-		dice_seed(76 + i);
-		check(&(struct density){ only, 1, most[i % 3], poor[i / 3 % 4], only });
+	for (unsigned i = 0; i < SMALL_NETWORKS; i += is_short_run ? 11 : 1) {
+		const struct density like = small_network(i);
+		assert_int_equal(count_leaks(&like, 76 + i, REMAINDERS), 0);
 	}
+}
+
+/* Counts the networks in which the year reveals something that its months and quarters do not. */
+static unsigned count_leaking_years(enum year_rule rule)
+{
+	const unsigned networks = is_short_run ? SMALL_NETWORKS / 2 : 1000;
+	unsigned leaking = 0, by_months = 0;
+	for (unsigned i = 0; i < networks; i++) {
+		const struct density like = small_network(i);
+		const unsigned leaks = count_leaks(&like, 76 + i, rule);
+		const unsigned before = leaks ? count_leaks(&like, 76 + i, MONTHS_ONLY) : 0;
+		leaking += leaks > before;
+		by_months += before > 0;
+	}
+	printf("of %u networks, %u leak through their year, and %u through their months\n", networks,
+	       leaking, by_months);
+	return leaking;
+}
+
+/* doc/spec/indicators.md quotes the numbers that these three tests print. */
+static void a_year_reveals_no_more_than_its_months(void **state)
+{
+	(void)state;
+	assert_int_equal(count_leaking_years(REMAINDERS), 0);
+}
+
+static void a_running_total_is_found_to_leak(void **state)
+{
+	(void)state;
+	assert_true(count_leaking_years(RUNNING_TOTAL) > 0);
+}
+
+static void a_remainder_without_a_margin_is_found_to_leak(void **state)
+{
+	(void)state;
+	if (!is_short_run)
+		assert_true(count_leaking_years(WITHOUT_MARGIN) > 0);
 }
 
 static void take_total(void *ctx, const struct household_told *t)
@@ -364,7 +588,10 @@ int main(void)
 	};
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_follows_is_found),
-		cmocka_unit_test(nothing_follows_from_twelve_editions),
+		cmocka_unit_test(a_running_total_is_found_to_leak),
+		cmocka_unit_test(a_remainder_without_a_margin_is_found_to_leak),
+		cmocka_unit_test(a_year_reveals_no_more_than_its_months),
+		cmocka_unit_test(nothing_follows_from_all_editions),
 		cmocka_unit_test(nothing_follows_in_a_network_of_one_to_three_workshops),
 		cmocka_unit_test(the_total_is_the_same_for_all_and_nearly_all),
 		cmocka_unit_test(late_hand_overs_without_a_place_do_not_uncover_a_month),

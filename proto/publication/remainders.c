@@ -1,0 +1,568 @@
+/* The remainders of a year: rounded counts of the households that its exact counts omit. */
+#include "proto/publication/publication.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "proto/base/array.h"
+
+#define NEVER_GROUPED UINT16_MAX
+
+static int64_t least(int64_t a, int64_t b)
+{
+	return a < b ? a : b;
+}
+
+static int64_t excess(int64_t a, int64_t b)
+{
+	return a > b ? a - b : 0;
+}
+
+/* --- sums --- */
+
+struct sum {
+	char place[4];
+	unsigned key; /* separates several sums of one place */
+	int64_t given, of[HOUSEHOLD_NUMBERS];
+};
+
+struct sums {
+	unsigned count, room;
+	struct sum *at; /* owned */
+};
+
+static struct sum *find_sum(struct sums *s, const char *place, unsigned key)
+{
+	for (unsigned i = 0; i < s->count; i++) {
+		if (s->at[i].key == key && !strcmp(s->at[i].place, place))
+			return &s->at[i];
+	}
+	(void)ARRAY_MORE(s->at, s->count, s->room);
+	struct sum *added = &s->at[s->count++];
+	*added = (struct sum){ .key = key };
+	memcpy(added->place, place, strnlen(place, sizeof added->place - 1));
+	return added;
+}
+
+static void add_counts(struct sum *to, const uint32_t of[HOUSEHOLD_NUMBERS], int sign)
+{
+	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+		to->of[k] += sign * (int64_t)of[k];
+}
+
+static void add_row(struct sum *to, const struct household_row *r, int sign)
+{
+	to->given += sign * (int64_t)r->given;
+	add_counts(to, r->of, sign);
+}
+
+/* --- the table of late hand-overs --- */
+
+/* Returns when a month was first counted, or UINT16_MAX. Its later rows are late groups. */
+static unsigned first_count(const struct households *kept, unsigned month)
+{
+	unsigned first = UINT16_MAX;
+	for (const struct household_row *r = kept->row; r < kept->row + kept->count; r++) {
+		if (r->month == month && r->kept < first)
+			first = r->kept;
+	}
+	return first;
+}
+
+/* Adds the rows of a month that were counted up to `until`, by place. */
+static void add_month(struct sums *to, const struct households *h, unsigned month, unsigned until,
+		      int sign)
+{
+	for (unsigned i = 0; i < h->count; i++) {
+		if (h->row[i].month == month && h->row[i].kept <= until)
+			add_row(find_sum(to, h->row[i].place, 0), &h->row[i], sign);
+	}
+}
+
+/* Returns what each place of a month has now, less what the two tables hold. Free the result. */
+static struct sums find_changes(const struct households *kept, const struct households *late,
+				const struct households *now, unsigned month)
+{
+	struct sums changes = { 0 };
+	add_month(&changes, now, month, UINT16_MAX, 1);
+	add_month(&changes, kept, month, first_count(kept, month), -1);
+	add_month(&changes, late, month, UINT16_MAX, -1);
+	return changes;
+}
+
+static unsigned first_month(const struct households *h)
+{
+	unsigned first = UINT16_MAX;
+	for (unsigned i = 0; i < h->count; i++)
+		first = (unsigned)least(first, h->row[i].month);
+	return first;
+}
+
+/* Appends the hand-overs of a month that neither table has. `to` may be `late`. */
+static void count_late(struct households *to, const struct households *kept,
+		       const struct households *late, const struct households *now, unsigned month,
+		       unsigned until)
+{
+	if (first_count(kept, month) > until)
+		return;
+	const struct sums changes = find_changes(kept, late, now, month);
+	for (unsigned i = 0; i < changes.count; i++) {
+		const struct sum *s = &changes.at[i];
+		struct household_row r = { (uint16_t)month, (uint16_t)until,
+					   .given = (uint32_t)excess(s->given, 0) };
+		memcpy(r.place, s->place, sizeof r.place);
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			r.of[k] = (uint32_t)least(excess(s->of[k], 0), r.given);
+		if (r.given > 0)
+			households_add(to, &r);
+	}
+	free(changes.at);
+}
+
+void remainders_keep(struct households *late, const struct households *kept,
+		     const struct households *now)
+{
+	if (late->until >= kept->until)
+		return;
+	for (unsigned month = first_month(kept); month <= kept->until; month++)
+		count_late(late, kept, late, now, month, kept->until);
+	late->until = kept->until;
+}
+
+/* Whether rows claim no more households than this node finds. Hand-overs that it lacks do no harm,
+ * because they are subtracted as withdrawn. */
+static bool are_supported(const struct households *added, const struct households *kept,
+			  const struct households *late, const struct households *now,
+			  unsigned month)
+{
+	struct sums claimed = { 0 }, found = find_changes(kept, late, now, month);
+	bool are = true;
+	add_month(&claimed, added, month, UINT16_MAX, 1);
+	for (unsigned i = 0; i < claimed.count; i++) {
+		const struct sum *a = &claimed.at[i], *b = find_sum(&found, a->place, 0);
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			are &= a->of[k] <= excess(b->of[k], 0) + excess(a->given, b->given);
+	}
+	free(claimed.at);
+	free(found.at);
+	return are;
+}
+
+static void copy_month(struct households *to, const struct households *from, unsigned month,
+		       unsigned first_kept, unsigned last_kept)
+{
+	for (unsigned i = 0; i < from->count; i++) {
+		const struct household_row *r = &from->row[i];
+		if (r->month == month && r->kept >= first_kept && r->kept <= last_kept)
+			households_add(to, r);
+	}
+}
+
+bool remainders_adopt(struct households *late, const struct households *kept,
+		      const struct households *other_late, const struct households *other_kept,
+		      const struct households *now)
+{
+	const unsigned until = (unsigned)least(other_late->until, kept->until);
+	struct households added = { .count = 0 };
+	/* An honest table has only a few rows for each month and place. */
+	bool is_supported = other_late->count <= late->count + 4 * now->count;
+	if (until <= late->until)
+		return true;
+	for (unsigned month = first_month(kept); is_supported && month <= until; month++) {
+		if (first_count(kept, month) <= until && households_agree(kept, other_kept, month)
+		    && households_agree(late, other_late, month))
+			copy_month(&added, other_late, month, late->until + 1U, until);
+		else
+			count_late(&added, kept, late, now, month, until);
+		is_supported = are_supported(&added, kept, late, now, month);
+	}
+	for (unsigned i = 0; is_supported && i < added.count; i++)
+		households_add(late, &added.row[i]);
+	if (is_supported)
+		late->until = (uint16_t)until;
+	households_clear(&added);
+	return is_supported;
+}
+
+/* --- replaying the monthly counts of a year --- */
+
+enum level { NETWORK, REGION, DEPARTMENT, LEVELS };
+
+/* A row of either table, and its state at each level. */
+struct entry {
+	struct household_row row;
+	/* A late group has the same hand-overs as some late rows, but no département. */
+	enum { FIRST_COUNT, LATE_GROUP, LATE_ROW } kind;
+	unsigned grouped;          /* since when a late group includes these hand-overs */
+	unsigned batch;            /* the same for all that one count of a month includes */
+	char territory[LEVELS][4]; /* "" if it is in none */
+	bool is_secret[LEVELS];    /* the first count of its month or quarter */
+	bool was_exact[LEVELS];    /* at the previous monthly count */
+	bool is_counted[LEVELS];   /* in a term of the year */
+};
+
+struct replay {
+	unsigned year, threshold;
+	unsigned step; /* of the rounding: the threshold, but at least 1 */
+	unsigned kept; /* the monthly count that is being replayed */
+	unsigned count, room;
+	struct entry *entry; /* owned */
+	/* What each territory has left out, by month or quarter, and apart if it came late. */
+	struct sums secrets[LEVELS];
+	void (*visit)(void *ctx, const struct year_term *t);
+	void *ctx;
+};
+
+static void write_territories(const char *place, char out[LEVELS][4])
+{
+	memset(out, 0, LEVELS * sizeof *out);
+	memcpy(out[NETWORK], AREA_COUNTRY, sizeof AREA_COUNTRY);
+	household_region(place, out[REGION]);
+	if (*out[REGION] && *place != 'R')
+		memcpy(out[DEPARTMENT], place, strnlen(place, sizeof *out - 1));
+}
+
+static struct entry *add_entry(struct replay *p, const struct household_row *r)
+{
+	(void)ARRAY_MORE(p->entry, p->count, p->room);
+	struct entry *e = &p->entry[p->count++];
+	*e = (struct entry){ .row = *r, .kind = LATE_ROW, .grouped = r->kept };
+	write_territories(r->place, e->territory);
+	return e;
+}
+
+/* A group takes all late hand-overs of its month and region. It can be older than their rows, if
+ * the hub counted it before it had a table of late hand-overs. */
+static unsigned find_group(const struct entry *of, const struct entry *month, unsigned count)
+{
+	unsigned next = NEVER_GROUPED;
+	int64_t without_rows = 0;
+	for (const struct entry *e = month; e < month + count; e++) {
+		if (e->kind == FIRST_COUNT
+		    || strcmp(e->territory[REGION], of->territory[REGION]) != 0)
+			continue;
+		if (e->row.kept < of->row.kept)
+			without_rows += e->kind == LATE_GROUP ? e->row.given
+							      : -(int64_t)e->row.given;
+		else if (e->kind == LATE_GROUP)
+			next = (unsigned)least(next, e->row.kept);
+	}
+	return without_rows > 0 ? of->row.kept : next;
+}
+
+/* Late groups that are older than all late rows of their month belong to the first of those. */
+static unsigned find_batch(const struct entry *of, const struct entry *month, unsigned count)
+{
+	unsigned first_row = NEVER_GROUPED;
+	if (of->kind != LATE_GROUP)
+		return of->kind == LATE_ROW ? of->grouped : 0;
+	for (const struct entry *e = month; e < month + count; e++) {
+		if (e->kind == LATE_ROW && !strcmp(e->territory[REGION], of->territory[REGION]))
+			first_row = (unsigned)least(first_row, e->row.kept);
+	}
+	return first_row > of->grouped ? first_row : of->grouped;
+}
+
+static void load_month(struct replay *p, const struct households *kept,
+		       const struct households *late, unsigned month)
+{
+	const unsigned first = first_count(kept, month), start = p->count;
+	for (unsigned i = 0; i < kept->count; i++) {
+		const struct household_row *r = &kept->row[i];
+		if (r->month == month)
+			add_entry(p, r)->kind = r->kept == first ? FIRST_COUNT : LATE_GROUP;
+	}
+	const unsigned first_late = p->count;
+	for (unsigned i = 0; i < late->count; i++) {
+		if (late->row[i].month == month)
+			add_entry(p, &late->row[i]);
+	}
+	for (unsigned i = first_late; i < p->count; i++)
+		p->entry[i].grouped = find_group(&p->entry[i], &p->entry[start], p->count - start);
+	for (unsigned i = start; i < p->count; i++)
+		p->entry[i].batch = find_batch(&p->entry[i], &p->entry[start], p->count - start)
+					    * 12
+				    + month % 12;
+}
+
+static void mark_secret(void *replay, const struct household_told *t)
+{
+	const struct replay *p = replay;
+	enum level level = t->months == 3 ? DEPARTMENT : REGION;
+	if (!strcmp(t->place, AREA_COUNTRY))
+		level = NETWORK;
+	for (struct entry *e = p->entry; e < p->entry + p->count; e++) {
+		if (e->row.month >= t->month && e->row.month < t->month + t->months
+		    && !strcmp(e->territory[level], t->place))
+			e->is_secret[level] = t->secret;
+	}
+}
+
+/* Imported history can add a month to a quarter, whose secrecy is then decided again. */
+static void decide_secrecy(struct replay *p)
+{
+	struct households first = { .count = 0 };
+	for (const struct entry *e = p->entry; e < p->entry + p->count; e++) {
+		if (e->kind == FIRST_COUNT && e->row.kept <= p->kept)
+			households_add(&first, &e->row);
+	}
+	households_tell(&first, p->year * 12 + 11, p->threshold, mark_secret, p);
+	households_clear(&first);
+}
+
+/* Whether an exact count of its territory includes the hand-overs of an entry. */
+static bool is_exact(const struct replay *p, const struct entry *e, enum level level)
+{
+	if (e->kind == FIRST_COUNT)
+		return !e->is_secret[level];
+	/* A late group of a hidden month still shows in the network's count. */
+	return level != DEPARTMENT && e->grouped <= p->kept;
+}
+
+static struct year_term make_term(const struct replay *p, const char place[4])
+{
+	struct year_term t = { .year = (uint16_t)p->year, .kept = (uint16_t)p->kept };
+	memcpy(t.place, place, sizeof t.place);
+	return t;
+}
+
+/* Adds the exact counts that are new. Those of their hand-overs that the year already includes are
+ * subtracted as if all had gone to low-income households, which uses only public numbers. */
+static void add_exact_counts(struct replay *p, enum level level)
+{
+	struct sums added = { 0 };
+	for (struct entry *e = p->entry; e < p->entry + p->count; e++) {
+		const bool was_exact = e->was_exact[level];
+		e->was_exact[level] = e->row.kept <= p->kept && is_exact(p, e, level);
+		if (was_exact || !e->was_exact[level])
+			continue;
+		struct sum *s = find_sum(&added, e->territory[level], 0);
+		if (e->kind != LATE_ROW)
+			add_counts(s, e->row.of, 1);
+		if (e->is_counted[level])
+			s->given += e->row.given;
+		e->is_counted[level] = true;
+	}
+	for (unsigned i = 0; i < added.count; i++) {
+		struct year_term t = make_term(p, added.at[i].place);
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			t.of[k] = (uint32_t)excess(added.at[i].of[k], added.at[i].given);
+		if (*t.place)
+			p->visit(p->ctx, &t);
+	}
+	free(added.at);
+}
+
+static bool is_left_out(const struct replay *p, const struct entry *e, enum level level)
+{
+	return e->kind != LATE_GROUP && e->row.kept <= p->kept && !e->is_counted[level];
+}
+
+/*
+ * Adds the territories that have nearly all hand-overs of an exact count of a larger one. Anyone can
+ * derive their bound, by subtracting the few others. In a remainder, this known part could be
+ * subtracted from the rest.
+ */
+static void add_derived_counts(struct replay *p, enum level level, enum level larger)
+{
+	struct sums counts = { 0 }, covered = { 0 }, parts = { 0 };
+	for (const struct entry *e = p->entry; e < p->entry + p->count; e++) {
+		if (!e->was_exact[larger])
+			continue;
+		if (e->kind != LATE_ROW)
+			add_row(find_sum(&counts, e->territory[larger], e->batch), &e->row, 1);
+		if (e->kind != LATE_GROUP)
+			add_row(find_sum(&covered, e->territory[larger], e->batch), &e->row, 1);
+		if (is_left_out(p, e, level) && *e->territory[level])
+			add_row(find_sum(&parts, e->territory[level], e->batch), &e->row, 1);
+	}
+	for (const struct sum *part = parts.at; part < parts.at + parts.count; part++) {
+		char territory[LEVELS][4];
+		write_territories(part->place, territory);
+		const struct sum *count = find_sum(&counts, territory[larger], part->key);
+		const int64_t rows = find_sum(&covered, territory[larger], part->key)->given;
+		const int64_t others = (rows > count->given ? rows : count->given) - part->given;
+		struct year_term t = make_term(p, part->place);
+		if (others >= p->threshold)
+			continue;
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			t.of[k] = (uint32_t)excess(count->of[k], others);
+		for (struct entry *e = p->entry; e < p->entry + p->count; e++)
+			e->is_counted[level] |= e->was_exact[larger] && e->batch == part->key
+						&& !strcmp(e->territory[level], part->place);
+		p->visit(p->ctx, &t);
+	}
+	free(counts.at);
+	free(covered.at);
+	free(parts.at);
+}
+
+/* Whether two different territories of a level are parts of the same larger one. */
+static bool are_neighbours(const char *a, const char *b, enum level level)
+{
+	char region_a[4], region_b[4];
+	if (!strcmp(a, b) || level != DEPARTMENT)
+		return strcmp(a, b) != 0;
+	household_region(a, region_a);
+	household_region(b, region_b);
+	return !strcmp(region_a, region_b);
+}
+
+/*
+ * A reader can subtract a remainder from the count of the larger territory, and so bound the secret
+ * counts of its neighbours. Returns the margin that a remainder must leave for such a count. With
+ * it, the bound is the same for all counts below the threshold, and for "all" and "all but one".
+ */
+static int64_t margin_for(const struct sum *secret, unsigned number, unsigned threshold)
+{
+	const int64_t missing = excess(least(secret->given, threshold), secret->of[number]);
+	return missing > 0 ? missing : secret->given - secret->of[number] == 1;
+}
+
+static int64_t largest_margin(const struct replay *p, enum level level, const char *territory,
+			      unsigned number)
+{
+	const struct sums *secrets = &p->secrets[level];
+	int64_t margin = 0;
+	for (const struct sum *s = secrets->at; s < secrets->at + secrets->count; s++) {
+		const int64_t needed = margin_for(s, number, p->threshold);
+		if (needed > margin && are_neighbours(s->place, territory, level))
+			margin = needed;
+	}
+	return margin;
+}
+
+static void fix_remainder(struct replay *p, enum level level, const struct sum *all)
+{
+	struct households rows = { .count = 0 };
+	struct year_term t = make_term(p, all->place);
+	char territory[LEVELS][4];
+	if (!*all->place || all->given < 2 * (int64_t)p->step)
+		return;
+	write_territories(all->place, territory);
+	/* Each number is a part of the one before it. */
+	int64_t bound = all->given - p->step;
+	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
+		/* A département may have nearly all hand-overs of its region. */
+		int64_t margin = 0;
+		for (enum level at = REGION; at <= level; at++)
+			margin += largest_margin(p, at, territory[at], k);
+		bound = least(bound, excess(all->of[k], margin));
+		t.of[k] = (uint32_t)(bound / p->step * p->step);
+	}
+	for (struct entry *e = p->entry; e < p->entry + p->count; e++) {
+		if (!is_left_out(p, e, level) || strcmp(e->territory[level], all->place) != 0)
+			continue;
+		households_add(&rows, &e->row);
+		e->is_counted[level] = true;
+	}
+	t.rows = &rows;
+	p->visit(p->ctx, &t);
+	households_clear(&rows);
+}
+
+static void fix_remainders(struct replay *p, enum level level)
+{
+	const unsigned months = level == DEPARTMENT ? 3 : 1;
+	struct sums remainders = { 0 };
+	p->secrets[level].count = 0;
+	for (const struct entry *e = p->entry; e < p->entry + p->count; e++) {
+		const unsigned period = e->row.month / months * 2 + (e->kind == LATE_ROW);
+		if (!is_left_out(p, e, level))
+			continue;
+		add_row(find_sum(&remainders, e->territory[level], 0), &e->row, 1);
+		add_row(find_sum(&p->secrets[level], e->territory[level], period), &e->row, 1);
+	}
+	for (unsigned i = 0; i < remainders.count; i++)
+		fix_remainder(p, level, &remainders.at[i]);
+	free(remainders.at);
+}
+
+static void replay_count(struct replay *p)
+{
+	const bool is_year_end = p->kept == p->year * 12 + 11;
+	bool has_news = is_year_end, has_months = is_year_end;
+	for (const struct entry *e = p->entry; e < p->entry + p->count; e++) {
+		has_news |= e->row.kept == p->kept;
+		has_months |= e->row.kept == p->kept && e->kind == FIRST_COUNT;
+	}
+	if (has_months)
+		decide_secrecy(p);
+	for (enum level level = NETWORK; has_news && level < LEVELS; level++) {
+		add_exact_counts(p, level);
+		for (enum level larger = level; larger-- > NETWORK;)
+			add_derived_counts(p, level, larger);
+		fix_remainders(p, level);
+	}
+}
+
+void remainders_visit(const struct households *kept, const struct households *late, unsigned year,
+		      unsigned threshold, void visit(void *ctx, const struct year_term *t),
+		      void *ctx)
+{
+	struct replay p = { .year = year, .threshold = threshold, .visit = visit, .ctx = ctx };
+	p.step = threshold > 1 ? threshold : 1;
+	for (unsigned month = year * 12; month < year * 12 + 12; month++)
+		load_month(&p, kept, late, month);
+	for (p.kept = year * 12 + 11; p.count > 0 && p.kept <= late->until; p.kept++)
+		replay_count(&p);
+	for (enum level level = NETWORK; level < LEVELS; level++)
+		free(p.secrets[level].at);
+	free(p.entry);
+}
+
+/* --- publishing --- */
+
+/* In the sums of this section, the key is a year. `of` is what its terms add to the sum of its
+ * months, and `given` the withdrawn hand-overs that this sum does not subtract already. */
+
+static void add_term(void *gains, const struct year_term *t)
+{
+	add_counts(find_sum(gains, t->place, t->year), t->of, 1);
+}
+
+static void subtract_told(void *gains, const struct household_told *t)
+{
+	struct sum *s = find_sum(gains, t->place, t->month / 12U);
+	add_counts(s, t->of, -1);
+	s->given -= t->withdrawn;
+}
+
+static void add_withdrawn(struct sums *gains, const struct sums *changes, unsigned year)
+{
+	char territory[LEVELS][4];
+	for (unsigned i = 0; i < changes->count; i++) {
+		write_territories(changes->at[i].place, territory);
+		for (enum level level = NETWORK; changes->at[i].given < 0 && level < LEVELS;
+		     level++)
+			find_sum(gains, territory[level], year)->given -= changes->at[i].given;
+	}
+}
+
+void remainders_tell(const struct households *kept, const struct households *late,
+		     const struct households *now, unsigned threshold,
+		     void tell(void *ctx, const struct household_told *t), void *ctx)
+{
+	const unsigned end = (late->until + 1U) / 12 * 12;
+	struct sums gains = { 0 };
+	if (first_month(kept) >= end)
+		return;
+	for (unsigned year = first_month(kept) / 12; year < end / 12; year++)
+		remainders_visit(kept, late, year, threshold, add_term, &gains);
+	households_tell(kept, end - 1, threshold, subtract_told, &gains);
+	households_tell_late(kept, now, end - 1, subtract_told, &gains);
+	for (unsigned month = first_month(kept); month < end; month++) {
+		const struct sums changes = find_changes(kept, late, now, month);
+		add_withdrawn(&gains, &changes, month / 12);
+		free(changes.at);
+	}
+	for (const struct sum *s = gains.at; s < gains.at + gains.count; s++) {
+		struct household_told t = { (uint16_t)(s->key * 12), 12, .secret = true };
+		memcpy(t.place, s->place, sizeof t.place);
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			t.of[k] = (uint32_t)excess(s->of[k], excess(s->given, 0));
+		if (t.of[HOUSEHOLD_ALL] || t.of[HOUSEHOLD_ERASED] || t.of[HOUSEHOLD_SURE])
+			tell(ctx, &t);
+	}
+	free(gains.at);
+}
