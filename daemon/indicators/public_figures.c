@@ -92,6 +92,12 @@ static int gather_by(const struct counters_source *s, Trac__GroupBy place, struc
 			if (to)
 				to->number[column[k]] = (uint32_t)number;
 		}
+		/* A recipient whose situation is not recorded may have a low income. */
+		if (place == TRAC__GROUP_BY__BY_DESTINATION && from->measure[MEASURE_OUT_PUBLIC]) {
+			struct facts_row *row = row_of(g, from->name);
+			if (row)
+				row->late = true;
+		}
 	}
 	backlog_clear(&g->backlog);
 	g->backlog = e.backlog;

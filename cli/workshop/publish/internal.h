@@ -17,7 +17,7 @@ struct publishing {
 	unsigned places;
 	char place[PUBLISH_PLACES_MAX][4];  /* "": not known */
 	uint8_t order[PUBLISH_PLACES_MAX];  /* of place, by their codes */
-	uint64_t *value;                    /* owned; of a number or UNPLACED, month and place */
+	uint64_t *value;                    /* owned; of a number, month and place */
 	struct backlog backlog;             /* owned */
 	bool omits_devices;                 /* some have too many events to be counted */
 	struct households households, late; /* up to the month `told` */

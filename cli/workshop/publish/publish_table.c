@@ -16,8 +16,9 @@
 #include "proto/wire/unpack.h"
 
 #define YEARS_MAX 30
-/* One more number: the hand-overs without a département, by the place of their workshop. */
-#define UNPLACED PUBLISHED_COUNT
+/* After the published numbers, the table has the hand-overs without a recorded situation, and those
+ * without a département. The latter are listed under the place of their workshop. */
+enum { UNSPECIFIED = PUBLISHED_COUNT, UNPLACED, TABLE_NUMBERS };
 
 void publish_clear(struct publishing *p)
 {
@@ -88,17 +89,22 @@ static const char *group_place(const Trac__Figure *figure, unsigned *month)
 	return place && strlen(place) <= 4 ? place + 1 : NULL;
 }
 
+static const char *number_id(unsigned number)
+{
+	return number == UNSPECIFIED ? "I03xp" : published_figure[number].id;
+}
+
 static int numbers_take(struct publishing *p, const Trac__IndicatorReply *r, struct fault *f)
 {
 	unsigned month, number;
 	for (size_t i = 0; i < r->n_figure; i++) {
 		const Trac__Figure *one = r->figure[i];
 		const char *code = group_place(one, &month);
-		for (number = 0; number < PUBLISHED_COUNT; number++) {
-			if (one->id && !strcmp(published_figure[number].id, one->id))
+		for (number = 0; number <= UNSPECIFIED; number++) {
+			if (one->id && !strcmp(number_id(number), one->id))
 				break;
 		}
-		if (!code || number == PUBLISHED_COUNT || month < p->first ||
+		if (!code || number > UNSPECIFIED || month < p->first ||
 		    month >= p->first + p->months)
 			continue;
 		if (value_add(p, number, month, code, one->numerator, f) < 0)
@@ -128,13 +134,15 @@ static int numbers_ask(const char *home, struct publishing *p, unsigned first, b
 	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
 	Trac__GroupBy place = by_household ? TRAC__GROUP_BY__BY_DESTINATION :
 		TRAC__GROUP_BY__BY_DEPARTMENT;
-	char from[8], to[8], *name[PUBLISHED_COUNT];
+	char from[8], to[8], *name[TABLE_NUMBERS];
 	month_name(first, from);
 	month_name(first + 11, to);
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++) {
 		if (published_figure[i].by_household == by_household)
 			name[q.n_figure++] = (char *)published_figure[i].id;
 	}
+	if (by_household)
+		name[q.n_figure++] = (char *)number_id(UNSPECIFIED);
 	q.figure = name;
 	q.from = from;
 	q.to = to;
@@ -342,7 +350,7 @@ int publish_table(const char *home, bool shows_progress, struct publishing *p, s
 	if (p->months > YEARS_MAX * 12)
 		return fault_set(f, FAULT_LIMIT, "cannot publish more than 30 years at once. "
 						 "Choose a later start with --from");
-	p->value = calloc((size_t)(UNPLACED + 1) * p->months * PUBLISH_PLACES_MAX,
+	p->value = calloc((size_t)TABLE_NUMBERS * p->months * PUBLISH_PLACES_MAX,
 			  sizeof *p->value);
 	if (!p->value)
 		return fault_set(f, FAULT_IO, "not enough memory");
@@ -421,6 +429,7 @@ int64_t published_value(const struct published_line *line, unsigned column,
 		household_sum(line, number, &n);
 	else
 		n.counted = places_sum(line, number);
+	n.is_partial |= n.basis == BASIS_HOUSEHOLDS && places_sum(line, UNSPECIFIED) > 0;
 	const struct qualified q = public_number_qualify(&n, &line->all->backlog, line->all->told);
 	*status = q.status;
 	if (q.status == FIGURE_EXACT || q.status == FIGURE_AT_LEAST)
@@ -493,7 +502,20 @@ static void line_visit(const struct lines *w, struct published_line line, const 
 	w->visit(w->ctx, &line);
 }
 
-/* Départements, then their regions, then France. */
+/* A network is called France only if it has workshops in several regions. */
+static const char *network_name(const struct publishing *p)
+{
+	const char *seen = "";
+	for (unsigned i = 0; i < p->reporting_count; i++) {
+		const char *region = department_region(p->reporting[i].place);
+		if (*region && *seen && strcmp(region, seen) != 0)
+			return "France";
+		seen = *region ? region : seen;
+	}
+	return "Tout le réseau";
+}
+
+/* Départements, then their regions, then the network. */
 static int period_lines(void *ctx, unsigned from, unsigned to, bool quarter)
 {
 	const struct lines *w = ctx;
@@ -519,7 +541,7 @@ static int period_lines(void *ctx, unsigned from, unsigned to, bool quarter)
 	}
 	line.region = "";
 	snprintf(line.code, sizeof line.code, "FR");
-	line_visit(w, line, "pays", "France");
+	line_visit(w, line, "pays", network_name(p));
 	return 0;
 }
 

@@ -80,13 +80,13 @@ say "12 of 12 would reveal everybody, so the page and all files have only a lowe
 page ""
 same "the page" ' 12 remis à des bénéficiaires ≥ 5 à des ménages modestes'
 page '&department=82'
-same "the page of Tarn-et-Garonne" 'bénéficiaires secret à des ménages modestes'
+same "the page of Tarn-et-Garonne" 'bénéficiaires ≥ 5 à des ménages modestes'
 assert_json '.chosen | .given == 5 and .given_erased == 5 and .status.given == "at_least"' \
 	visit "$url/figures.json?period=$year"
 trac occitanie indicators --publish "$WORK/bound" --from "$year-01" --to "$year-12" >/dev/null
 cut -d, -f1,5,12,13 "$WORK/bound/indicateurs.csv" >"$WORK/said"
 same "indicateurs.csv" "$year-04,R76,12,5 $year-04,FR,12,5"
-same "indicateurs.csv" "$year,82,12,secret $year,R76,12,5 $year,FR,12,5"
+same "indicateurs.csv" "$year,82,12,5 $year,R76,12,5 $year,FR,12,5"
 
 say "without a threshold: the page of the hub, and its CSV"
 stop occitanie
@@ -112,7 +112,8 @@ trac occitanie indicators --publish "$WORK/year" --from "$year-01" --to "$year-1
 cut -d, -f1,5,9,10,13,18 "$WORK/year/indicateurs.csv" >"$WORK/said"
 same "indicateurs.csv" "$year,FR,20,14,12,12"
 tests/lib/book.py "$WORK/year/tableur.xlsx" >"$WORK/said"
-same "tableur.xlsx" "row: '$year' | $year-01-01 | $year-12-31 | FR | France | | 1 | 20 | 14 | 14 | 12 | 12 | 12 |"
+same "tableur.xlsx" \
+	"row: '$year' | $year-01-01 | $year-12-31 | FR | Tout le réseau | | 1 | 20 | 14 | 14 | 12 | 12 | 12 |"
 
 say "the certificate of the town, and its workbook"
 LANGUAGE=fr trac alpha proof --donor $TOWN --year "$year" --out "$WORK/town" --xlsx >"$WORK/made"
