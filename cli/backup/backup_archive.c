@@ -37,6 +37,8 @@ static const char *const excluded[] = {
 	/* the state of this installation */
 	"last-*", "copy-failed", "restored*", "told-alerts.json", "alerts-failed", "sql.state",
 	(PRIVATE_CREATED), (STORE_DAMAGED),
+	/* permissions to join, which may be revoked or used after the backup */
+	"invitations", "petitions",
 	/* temporary files */
 	"sending", "hindsight", "rescued*.mdb", "lost+found", "*.new", "*.part",
 	"bench/members.cache"
@@ -212,10 +214,20 @@ int archive_restore(const char *folder, const char *home, struct fault *f)
 		return -1;
 	if (access(path, F_OK) < 0)
 		return 0;
-	const char *const argv[] = {
-		"tar", "--extract",        "--gzip",          "--file=-",           "--directory",
-		home,  "--skip-old-files", "--no-same-owner", "--same-permissions", NULL
-	};
+	/* Older backups contain the two excluded directories. */
+	const char *const argv[] = { "tar",
+				     "--extract",
+				     "--gzip",
+				     "--file=-",
+				     "--directory",
+				     home,
+				     "--skip-old-files",
+				     "--no-same-owner",
+				     "--same-permissions",
+				     "--anchored",
+				     "--exclude=invitations",
+				     "--exclude=petitions",
+				     NULL };
 	const int fd = open(path, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
 		return folder_fault(f, path, "cannot be opened");

@@ -181,6 +181,14 @@ static int refuse_connection(const struct exchange *x, enum why why, struct faul
 			"expired more than 30 days ago, or that node was restored after creating "
 			"it. Ask for a new invitation",
 			address);
+	/* A restored authority accepts every key until it has regained its members. */
+	if (why == WHY_SILENT && x->is_connected)
+		return fault_set(
+			f, FAULT_UNAVAILABLE,
+			"the node at %s accepted the connection, but did not answer. If it was "
+			"restored after creating this invitation, ask for a new one. Otherwise "
+			"repeat this command",
+			address);
 	if (why == WHY_REFUSED)
 		fault_set(f, FAULT_UNAVAILABLE,
 			  "the connection was refused. Check that tracd runs on the remote "
