@@ -90,8 +90,8 @@ back_up() {
 	then
 		for_drive=(--securebits +no_setuid_fixup --{inh,ambient}-caps=+dac_override)
 	fi
-	"${as_owner[@]}" nice trac backup "$backups" --keep 7 --keep-days 30 &&
-		"${as_owner[@]}" "${for_drive[@]}" nice trac backup --copy --quiet
+	"${as_owner[@]}" nice trac backup "$backups" --keep 7 --keep-days 30
+	"${as_owner[@]}" "${for_drive[@]}" nice trac backup --copy --quiet
 }
 
 # A node publishes on each 10th that follows its creation, which is when authority.vkey was written.

@@ -54,6 +54,10 @@ done < <(sed -En 's|^Exec[A-Za-z]*=[^ ]*/||p' \
 	systemd/tracd-{backup,copy-drive,publish,alert}.service |
 	sed 's| --home /var/lib/tracd||' | tr -d '"')
 
+# The copy to another disk does not depend on the result of the local backup.
+[ "$(sed -En 's/^On(Success|Failure)=//p' systemd/tracd-backup.service | uniq -d)" ] ||
+	tell systemd/tracd-backup.service "OnSuccess and OnFailure differ"
+
 said=$(systemd-sysusers --root="$tree" "$tree"/usr/lib/sysusers.d/tracd.conf 2>&1)
 grep -q '^tracd:' "$tree"/etc/passwd || tell systemd/tracd.sysusers "made no user: $said"
 if [ "$(id -u)" -eq 0 ]; then

@@ -168,7 +168,7 @@ misses_disk() {
 		systemctl start tracd'
 	link
 }
-# Runs the nightly backup, and waits for the copy units that its success starts.
+# Runs the nightly backup, and waits for the copy units that it starts.
 nightly_backup() {
 	at atelier systemctl start tracd-backup
 	wait_for "the copy units have finished" has_no_copy_job

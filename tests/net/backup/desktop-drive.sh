@@ -47,6 +47,8 @@ for system in exfat ext4; do
 	refused 69 "mkdir $DRIVE/tracd" trac shop backup --copy
 	mkdir $DRIVE/tracd
 	rm -rf "$WORK"/shop.backups/*
+	# The copy is also made if the local backup fails.
+	[ $system = exfat ] || chmod a-w "$WORK/shop.backups"
 	"$BIN/tracd-run" &>>"$WORK/shop/tracd.log" &
 	PIDS+=($!)
 	say $! >"$WORK/shop/pid"
