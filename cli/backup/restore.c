@@ -7,6 +7,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/node/init.h"
 #include "cli/terminal/verb.h"
+#include "proto/base/shell.h"
 
 /* Searches the directory of --keys. A file, or a directory of unencrypted keys, needs no search. */
 static int search_keys(struct backup_search *s, const char *keys, const struct home *node,
@@ -26,6 +27,12 @@ static int restore_from_keys(struct context *c, const struct arguments *a,
 		return restore_backup(c, found, found->keys, given(a, "passphrase-file"), f);
 	if (*found->keys)
 		return restore_sealed(c, a, found->keys, f);
+	if (a->count == 0 && found->chosen)
+		return fault_set(f, FAULT_USAGE,
+				 "%s holds a backup, but no keys. Find the drive or the file that has "
+				 "the keys, and run: %s",
+				 given(a, "keys"),
+				 shell_command("trac restore --from %s --keys KEYS", given(a, "keys")).text);
 	if (a->count == 0)
 		return fault_set(f, FAULT_USAGE, "nothing to restore from. For a backup, use "
 						 "--from DIR. For encrypted keys, use --keys "

@@ -231,6 +231,13 @@ static int check_open(const struct admission *self, const Trac__Invitation *in, 
 				 "the network already has a member named %s. "
 				 "Ask %s for an invitation with another name",
 				 in->name, inviter);
+	if (!in->has_used_ms) /* See bind_to_member(). */
+		return fault_set(
+			f, FAULT_REFUSED,
+			"this invitation lets %s rejoin the network, but this node lacks that "
+			"member's keys. Restore them with trac restore. If they are lost, "
+			"ask %s for an invitation with another name",
+			in->name, inviter);
 	return fault_set(f, FAULT_REFUSED,
 			 "the invitation was already used on %s, and works only once. "
 			 "If your organisation did not use it, report that to %s",

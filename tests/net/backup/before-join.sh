@@ -41,6 +41,7 @@ refused 65 '--rejoin' trac authority invite lac
 refused 77 'trac invite lac --rejoin' trac alpha join --yes "$(trac authority invite other)"
 refused 65 'only a current workshop' trac authority invite nobody --rejoin
 invitation=$(trac authority invite lac --rejoin)
+refused 77 "lacks that member's keys" trac keyless join --yes "$invitation"
 exits 77 trac thief join --yes --commune 31555 "$invitation"
 
 say "in a terminal, trac join offers a new backup"

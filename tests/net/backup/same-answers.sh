@@ -79,6 +79,12 @@ if tar -tf "$WORK"/stick/alpha/*/home.tar.gz | grep -E 'ssh|\.key'; then fail "s
 rm -r "$WORK/alpha/.ssh" "$WORK/alpha/keys.old"
 lose_disk
 
+say "--keys with a drive that has no keys names its backup"
+cp -a "$WORK/stick" "$WORK/second"
+find "$WORK/second" -name keys.sealed -delete
+refused 64 "restore --from $WORK/second --keys KEYS" trac alpha restore --keys "$WORK/second"
+exits 0 trac advised restore --from "$WORK/second" --keys "$WORK/stick" "${PASSPHRASE[@]}"
+
 say "--keys with the folder of the drive uses the backup on it"
 assert_json '.private.people > 0' trac alpha restore --keys "$WORK/stick" "${PASSPHRASE[@]}" --json
 recover "$size"
