@@ -57,7 +57,22 @@ struct checking {
 	struct store_told told;        /* must be first: it is the ctx of the report's callbacks */
 	struct home home;
 	struct check_keys *keys;       /* NULL: signatures are not checked */
+	bool needs_repair;             /* A finding is not about derived data. */
+	struct fault derived;          /* the first other finding, if its code is set */
 };
+
+/* A damaged log also disagrees with the data derived from it, which no rebuild can correct. People
+ * therefore see only one finding about derived data, and only if nothing else is damaged. */
+static void tell_finding(void *ctx, const struct fault *finding)
+{
+	struct checking *k = ctx;
+	const bool is_derived = strstr(finding->text, "--rebuild") != NULL;
+	k->needs_repair |= !is_derived;
+	if (!is_derived || k->told.c->json)
+		store_told_sentence(&k->told, finding);
+	else if (!k->derived.code)
+		k->derived = *finding;
+}
 
 static int is_signed(void *ctx, const char *origin, struct span note, struct fault *f)
 {
@@ -153,7 +168,7 @@ static unsigned check_beside(struct checking *k, struct store *s, struct fault *
 static int check_check(struct context *c, struct store *s, const char *path, struct fault *f)
 {
 	struct checking k = { .keys = NULL };
-	struct check_report r = { .tell = store_told_sentence, .progress = store_told_progress,
+	struct check_report r = { .tell = tell_finding, .progress = store_told_progress,
 				  .ctx = &k };
 	store_told_start(&k.told, c, _("checking"));
 	read_keys(&k, s);
@@ -161,6 +176,8 @@ static int check_check(struct context *c, struct store *s, const char *path, str
 		r.is_signed = is_signed;
 	int rc = store_check(s, &r, f);
 	progress_end(&k.told.progress);
+	if (k.derived.code && !k.needs_repair)
+		store_told_sentence(&k.told, &k.derived);
 	if (rc == 0 || f->code == FAULT_IO)
 		saved_note_damage(c->home, rc < 0 || r.bad > 0);
 	const int private_damage = rc == 0 ? check_private(&k, s, &r, f) : -1;
@@ -172,11 +189,9 @@ static int check_check(struct context *c, struct store *s, const char *path, str
 		rc = -1;
 	}
 	if (rc == 0 && r.bad)
-		rc = fault_set(f, FAULT_UNPROVED, "%s: problems found: %llu. Stop tracd. For a "
-						  "damaged entry, hash or checkpoint, run trac "
-						  "store repair. For derived data such as the "
-						  "index, run trac store check --rebuild",
-						  path, (unsigned long long)r.bad);
+		rc = fault_set(f, FAULT_UNPROVED, "%s: problems found: %llu. Stop tracd, and run: %s",
+			       path, (unsigned long long)r.bad,
+			       k.needs_repair ? "trac store repair" : "trac store check --rebuild");
 	json_decref(k.told.sentence);
 	check_keys_destroy(k.keys);
 	return rc;

@@ -49,7 +49,8 @@ wait_for 30 "the authority holds all" field_is authority entries 900
 say "a foreign entry of the authority's store"
 stop authority
 flip "$(data authority)" ALPHA00300
-refused "problems found\|damaged" trac authority store check
+refused "run: trac store repair" trac authority store check
+! grep -e --rebuild "$WORK/out" || fail "a rebuild cannot repair a log"
 refused "add --yes" trac authority store repair
 grep -q "alpha is damaged: .* keeps [0-9]* of its 600 " "$WORK/out" || fail "$(cat "$WORK/out")"
 trac authority store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
