@@ -17,7 +17,7 @@ static int print_brief(struct context *c, const struct view *v, struct fault *f)
 			"If a device did arrive, the receiving workshop records that with trac "
 			"scan.\n"
 			"If it cannot be found, the sending workshop records the loss:\n"
-			"  trac record lost nature=loss serial=SERIAL maker=MAKER\n"),
+			"  trac record lost DEVICE\n"),
 		      c->out);
 	return count;
 }

@@ -1,9 +1,11 @@
 /* trac log: lists the logs that this node holds, and their latest events. */
 #include "cli/core/fields/period.h"
+#include "cli/core/home/home.h"
 #include "cli/core/logs/logs.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/output/zone.h"
 #include "cli/core/wording/event_sentence.h"
 #include "cli/terminal/rows.h"
 #include "cli/terminal/verb.h"
@@ -151,6 +153,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct latest_query q;
 	struct latest l = { 0 };
 	struct held h;
+	char commune[COMMUNE_SIZE + 1];
+	home_commune(c->home, commune);
+	zone_select(commune);
 	if (read_query(a, &q, f) < 0)
 		return -1;
 	int rc = held_open(&h, c->home, f) < 0 ? -1 : latest_read(&h, &q, &l, f);

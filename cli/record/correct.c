@@ -152,7 +152,7 @@ static int confirm_undo(struct command *k, struct fault *f)
 	return person_confirm(k->c->out, _("Undo this action? yes or no: "), f);
 }
 
-static int undo(struct command *k, struct fault *f)
+static int undo(struct command *k, bool is_confirmed, struct fault *f)
 {
 	const struct context *c = k->c;
 	struct correction_result *r = &k->result;
@@ -172,7 +172,8 @@ static int undo(struct command *k, struct fault *f)
 		print_origin(k);
 	if (activity_each_later(c->home, r->action, print_later, k, f) < 0)
 		return -1;
-	if (can_ask && (!k->request.target || k->later || person_typed_command(c->out))
+	if (can_ask && !is_confirmed
+	    && (!k->request.target || k->later || person_typed_command(c->out))
 	    && confirm_undo(k, f) < 0)
 		return -1;
 	if (correction_undo(&k->request, r, f) < 0)
@@ -186,8 +187,13 @@ static int run_undo(struct context *c, const struct arguments *a, struct fault *
 {
 	struct command k;
 	command_begin(&k, c, a);
-	return command_end(&k, undo(&k, f));
+	return command_end(&k, undo(&k, given(a, "yes"), f));
 }
+
+static const struct option_row undo_options[] = {
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
+	{ 0 },
+};
 
 const struct verb verb_undo = {
 	.name = "undo",
@@ -201,6 +207,7 @@ const struct verb verb_undo = {
 		"Example:\n"
 		"  trac undo 5CD1234XYZ"),
 	.json = CORRECTION_JSON,
+	.option = undo_options,
 	.most = 1,
 	.run = run_undo,
 };
@@ -313,7 +320,7 @@ const struct verb verb_edit = {
 	.operands = "DEVICE|REFERENCE FIELD=VALUE...",
 	.summary = N_("correct a device, or a field of one event"),
 	.manual = N_(
-		"The fields of a DEVICE are serial, imei, maker, model, device_type, cpu, memory, year,\n"
+		"The fields of a DEVICE are serial, imei, maker, model, type, cpu, memory, year,\n"
 		"donor, donor_type, lot, sensitivity, agreement, due, disks (how many it came with:\n"
 		"0, 1, 2 or unknown), and those of its last hand-over.\n"
 		"A new number takes the events with it, except those of lists and tools. If the old\n"

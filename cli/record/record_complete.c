@@ -13,7 +13,7 @@ static void offer_kinds(const struct completion *request)
 	const struct action *action;
 	struct fault ignored;
 	for (unsigned i = 0; action_get(i); i++) {
-		const char *name = activity_name(i);
+		const char *name = action_word(i);
 		if (statement_find_kind(name, &action, &ignored)
 		    && strcmp(name, action_kind(action_get(i))->name) != 0)
 			complete_offer(request, name);

@@ -540,7 +540,7 @@ static int refuse_action(const struct action *action, int argc, char **argv, str
 {
 	struct buffer command = { .max = FAULT_TEXT_MAX };
 	write_format(&command, "%s",
-		     shell_command("trac record %s", activity_name(action->id)).text);
+		     shell_command("trac record %s", action_word(action->id)).text);
 	for (int i = 1; i < argc; i++)
 		write_format(&command, " %s", shell_command("%s", argv[i]).text);
 	if (argc == 1)

@@ -49,6 +49,8 @@ const struct action *action_get(enum action_id id);
 const struct action *action_named(const char *name);
 /* Finds an action by its name, label or verb, or by a synonym, in any language. */
 const struct action *action_typed(const char *word);
+/* Returns the word by which the help of trac record names the action. */
+const char *action_word(enum action_id id);
 const struct action *action_of_event(const struct fields *event);
 /* Returns the action to which the form of this one can switch, such as "Rent out" for "Lend". */
 const struct action *action_alternative(const struct action *action);

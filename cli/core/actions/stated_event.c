@@ -179,7 +179,7 @@ static int set_results(struct form *form, const char *failed, bool is_strict, st
 	if (is_strict && form_lacks_type(form, form->kind))
 		return fault_set(f, FAULT_INPUT,
 				 "a test depends on the type of device, which is unknown. First "
-				 "record it with: trac record described %s device_type=TYPE",
+				 "record it with: trac record described %s type=TYPE",
 				 form->typed);
 	if (*failed || is_strict || form_grid_at(form->known.status.type, 0))
 		return form_set_test(form, failed, functions, f);

@@ -64,16 +64,20 @@ const struct action *action_typed(const char *word)
 	return action_get(activity_parse_name(synonym_find("action", NULL, word).meaning));
 }
 
+const char *action_word(enum action_id id)
+{
+	return id == ACTION_READY ? "refurbished" : activity_name(id);
+}
+
 static void refuse_action(const char *word, struct fault *f)
 {
 	struct near meant = near_to(word);
 	for (enum action_id id = 0; action_get(id); id++)
-		near_try(&meant, activity_name(id));
+		near_try(&meant, action_word(id));
 	for (unsigned i = 0; i < KIND_COUNT; i++) {
 		near_try(&meant, kind_at(i)->name);
 		near_try(&meant, kind_at(i)->name_fr);
 	}
-	near_try(&meant, "refurbished");
 	if (near_is_close(&meant)) {
 		fault_set(f, FAULT_INPUT, "\"%s\" is not a kind of event. Did you mean \"%s\"?",
 			  quote_text(word).text, meant.best);
@@ -82,7 +86,7 @@ static void refuse_action(const char *word, struct fault *f)
 	/* The table begins with the usual actions. */
 	struct buffer usual = { .max = FAULT_TEXT_MAX };
 	for (enum action_id id = 0; id <= ACTION_LOST; id++)
-		write_format(&usual, "%s%s", id ? ", " : "", activity_name(id));
+		write_format(&usual, "%s%s", id ? ", " : "", action_word(id));
 	fault_set(
 		f, FAULT_INPUT,
 		"\"%s\" is not a kind of event. The usual actions are %s. For the others, run: trac record --help all",

@@ -463,7 +463,7 @@ static int check_description(const struct edit *e, const struct form *s,
 			return fault_set(
 				f, FAULT_INPUT,
 				"an earlier event states the type of %s. The workshop %s can "
-				"correct it with: trac edit %s device_type=TYPE",
+				"correct it with: trac edit %s type=TYPE",
 				quote_text(s->typed).text, at->author,
 				member_reference(at->author, at->epoch, at->index, reference));
 	}

@@ -24,6 +24,7 @@ const struct dimension dimensions[] = {
 	  N_("DEPARTMENT (WORKSHOP)") },
 	{ "region", "région", TRAC__GROUP_BY__BY_REGION, N_("REGION (WORKSHOP)") },
 	{ "structure", "structure", TRAC__GROUP_BY__BY_STRUCTURE, N_("STRUCTURE") },
+	{ "workshop", "atelier", TRAC__GROUP_BY__BY_STRUCTURE, N_("WORKSHOP") },
 	{ "member", "membre", TRAC__GROUP_BY__BY_STRUCTURE, N_("MEMBER") },
 	{ "type", "type", TRAC__GROUP_BY__BY_TYPE, N_("TYPE") },
 	{ "party", "partenaire", TRAC__GROUP_BY__BY_PARTY, N_("PARTY") },

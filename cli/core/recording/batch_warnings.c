@@ -424,7 +424,8 @@ void batch_report_warnings(struct batch *b, unsigned position, uint64_t index)
 	if (b->options.reports_warnings && b->count == 1 && one->misses_indicator)
 		observer_notice(_(
 			"This hand-over does not count in the FNE indicator (I03), because the device is not declared\n"
-			"refurbished. If it was ready, record \"tested\" and \"ready\" with their dates.\n"));
+			"refurbished. If it was ready, record \"tested\" and \"refurbished\" with their "
+			"dates.\n"));
 	if (warnings_first(w) == WARNING_COUNT)
 		return;
 	name_device(b, position, device);
