@@ -166,15 +166,29 @@ static void announce_growth(struct announcer *a, uint32_t row)
 	}
 }
 
+/* The author of a log gets its first cosignature at once, because a certificate may wait for it. */
+static void announce_to_author(struct announcer *a, uint32_t row)
+{
+	const struct log_size ours = log_table_advertise(a->ctx->logs, row);
+	for (struct connection *c = connection_first(a->ctx); c; c = c->next) {
+		if (connection_is_ready(c) && connection_member_row(a->ctx, c) == row
+		    && peer_view_lacks_cosignatures(c, row, &ours))
+			send_checkpoint(a, c, row);
+	}
+}
+
 void announce_log(struct announcer *a, uint32_t row, const struct gossip_log_state *before)
 {
 	const struct gossip_log_state *now = log_table_state(a->ctx->logs, row);
 	if (!a->ctx->is_started)
 		return;
-	if (now->proved > before->proved)
+	if (now->proved > before->proved) {
 		announce_growth(a, row);
-	else if (now->seen == before->seen && (now->cosigners & ~before->cosigners))
+	} else if (now->seen == before->seen && (now->cosigners & ~before->cosigners)) {
 		a->cosignatures_ms = earlier(a->cosignatures_ms, a->ctx->now_ms + COSIGNATURES_MS);
+		if (before->cosigners == 0)
+			announce_to_author(a, row);
+	}
 }
 
 void announce_evidence(struct announcer *a)
