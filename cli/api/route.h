@@ -44,6 +44,7 @@ struct api_call {
 	/* The response, set by the functions below. */
 	int status;
 	const char *content_type;
+	const char *header; /* one more line of the head, without its end; may be NULL */
 	struct buffer out;
 	json_t *problem; /* owned; a handler may add members after api_reject() */
 

@@ -72,6 +72,8 @@ static int handle_bundle(struct api_call *call, struct fault *f)
 	if (rc == 0)
 		rc = api_respond(call, 200, "application/octet-stream",
 				 (struct span){ bundle.data, bundle.used }, f);
+	if (rc == 0 && bundle_find_defect(&q.view.bundle, NULL, NULL) != DEFECT_NONE)
+		call->header = "Trac-Verifiable: false";
 	buffer_clear(&bundle);
 	query_clear(&q);
 	return rc;

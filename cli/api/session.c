@@ -202,6 +202,8 @@ static void write_head(const struct api_call *call, bool stays_open, struct buff
 	if (call->status == 401)
 		write_format(out, "WWW-Authenticate: Basic realm=\"trac\"\r\n"
 				  "WWW-Authenticate: Bearer realm=\"trac\"\r\n");
+	if (call->header)
+		write_format(out, "%s\r\n", call->header);
 	if (call->status == 415)
 		write_format(out, "Accept-Encoding: identity\r\n");
 	if (call->status == 405)

@@ -324,6 +324,8 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 	html(v, _("%u of these devices are reused, or ready for reuse"),
 	     (unsigned)number_in(j, "used"));
 	html(v, "</p>\n");
+	if (*text_in(j, "warning"))
+		ui_note(v, UI_WARN, "", text_in(j, "warning"));
 	if (others)
 		html(v, "<p class=\"note warn\"><a href=\"/lots\">%s</a></p>\n",
 			dngettext("tracd", "A device arrived with a serial number other than the "
@@ -368,8 +370,11 @@ static int write_proof(void *request, FILE *out, struct fault *f)
 {
 	struct certificate made;
 	int rc = certificate_make(request, &made, f);
-	if (rc == 0)
-		rc = json_print(out, certificate_json(&made), f);
+	if (rc == 0) {
+		json_t *result = certificate_json(&made);
+		json_object_set_new(result, "warning", json_string(made.warning ? made.warning : ""));
+		rc = json_print(out, result, f);
+	}
 	certificate_clear(&made);
 	return rc;
 }

@@ -351,10 +351,11 @@ static void print_files(const struct context *c, const struct certificate *made)
 			made->reports_left);
 	print_households(c, made->view);
 	attested_print(made->attested, c->french, c->out);
-	fprintf(c->out, _("the donor verifies the certificate with: %s\n"),
-		shell_command("trac verify %s --authority %s", made->pdf_path,
-			      home_vkey(c->home, vkey))
-			.text);
+	if (!made->warning)
+		fprintf(c->out, _("the donor verifies the certificate with: %s\n"),
+			shell_command("trac verify %s --authority %s", made->pdf_path,
+				      home_vkey(c->home, vkey))
+				.text);
 	if (!made->has_name)
 		fprintf(c->out, "%s\n",
 			_("the certificate does not show the donor's name. To add "
@@ -384,6 +385,8 @@ static int print_result(const struct context *c, const struct choice_request *as
 			const struct certificate *made, struct fault *f)
 {
 	warn_without_rate(c, made);
+	if (made->warning)
+		said_print(c->err, "", made->warning);
 	if (c->json)
 		return json_print(c->out, certificate_json(made), f);
 	if (!c->quiet) {
@@ -515,6 +518,7 @@ const struct verb verb_certificate = {
 		" \"may_join_namesakes\": bool, \"compressed\": bool (its proof; needs 1.6),\n"
 		" \"lacks_reuse_section\": bool (a public donor's name stood for a list of "
 		"devices),\n"
+		" \"verifiable\": bool (false only with --pending),\n"
 		" \"replaces\": bool (files made before),\n " REACH_JSON ",\n " ATTESTED_JSON "}",
 	.option = option,
 	.run = run,

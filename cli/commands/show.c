@@ -12,6 +12,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/output/zone.h"
 #include "cli/core/provenance/provenance.h"
+#include "cli/core/wording/defect_text.h"
 #include "cli/core/wording/view_json.h"
 #include "cli/render/brief.h"
 #include "cli/render/completeness.h"
@@ -71,8 +72,7 @@ static int attest(const struct context *c, const char *query, bool detail, struc
 {
 	for (unsigned attempt = 1; !view_is_of_event(&k->view); attempt++) {
 		struct claim claim;
-		int rc = claim_of_bundle(&claim, &k->view, f);
-		claim.donor[0] = '\0';   /* a serial number can look like a SIREN */
+		int rc = claim_of_lookup(&claim, &k->view, f);
 		if (rc == 0)
 			rc = attested_fetch(out, k, &claim, attempt, f);
 		free(claim.device);
@@ -85,22 +85,39 @@ static int attest(const struct context *c, const char *query, bool detail, struc
 	return 0;
 }
 
-static int write_proof(const struct query *k, const char *file, struct fault *f)
+static int write_proof(const struct context *c, const struct query *k,
+		       const struct completeness *attested, const char *file, struct fault *f)
 {
+	const char *warning = defect_warning(bundle_find_defect(&k->view.bundle, attested, NULL));
 	struct buffer bundle = { .max = BUNDLE_WIDE_BYTES_MAX };
+	char vkey[VKEY_TEXT_MAX];
 	int rc = query_write_bundle(k, &bundle, f);
 	if (rc == 0)
 		rc = file_write(file, (struct span){ bundle.data, bundle.used }, 0644, FILE_KEEP,
 				f);
 	buffer_clear(&bundle);
-	return rc;
+	if (rc < 0)
+		return -1;
+	if (warning) {
+		fflush(c->out);
+		wrap_format(c->err, _("Wrote %s. %s\n"), safe(file), warning);
+	} else if (!c->json && !c->quiet) {
+		fprintf(c->out,
+			_("\n"
+			  "Wrote %s. Anyone can verify it with: %s\n"),
+			file,
+			shell_command("trac verify %s --authority %s", file,
+				      home_vkey(c->home, vkey))
+				.text);
+		attested_print(attested, c->french, c->out);
+	}
+	return 0;
 }
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const char *query = a->operand[0], *file = given(a, "proof");
 	bool detail = given(a, "detail");
-	char vkey[VKEY_TEXT_MAX];
 	struct query k;
 	struct completeness attested = { .missing = NULL };
 	if (a->count > 1 || !strcmp(query, "-") || given(a, "csv"))
@@ -109,6 +126,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		zone_select(""); /* Attestations state their times in UTC. */
 	client_await_hubs();
 	int rc = look_up(c, query, detail, &k, f);
+	for (unsigned pauses = 0; rc == 0 && file && view_await_signatures(&k.view, &pauses);) {
+		query_clear(&k);
+		rc = look_up(c, query, detail, &k, f);
+	}
 	if (rc == 0 && file)
 		rc = attest(c, query, detail, &k, &attested, f);
 	if (rc == 0)
@@ -121,17 +142,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (rc == 0)
 		rc = show_print(c, &k, detail, query, f);
 	if (rc == 0 && file)
-		rc = write_proof(&k, file, f);
-	if (rc == 0 && file && !c->json && !c->quiet) {
-		fprintf(c->out,
-			_("\n"
-			  "Wrote %s. Anyone can verify it with: %s\n"),
-			file,
-			shell_command("trac verify %s --authority %s", file,
-				      home_vkey(c->home, vkey))
-				.text);
-		attested_print(&attested, c->french, c->out);
-	}
+		rc = write_proof(c, &k, &attested, file, f);
 	completeness_clear(&attested);
 	query_clear(&k);
 	return rc;

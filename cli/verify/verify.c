@@ -18,6 +18,7 @@
 #include "cli/core/output/zone.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/attested_text.h"
+#include "cli/core/wording/defect_text.h"
 #include "cli/core/wording/name.h"
 #include "cli/core/wording/view_json.h"
 #include "cli/render/brief.h"
@@ -179,48 +180,29 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 		count[LINE_REVOKED]);
 }
 
-int verify_certificate_doubts(const struct view *v, const char *path, struct fault *f)
-{
-	const unsigned all = v->proved + v->pending + v->revoked + v->orphans;
-	const unsigned unsigned_count = bundle_count_unsigned(&v->bundle);
-	if (bundle_members_forked(&v->bundle))
-		return fault_set(f, FAULT_UNPROVED, "%s: the member log of %s has forked into two "
-						    "conflicting histories, so revocations may be "
-						    "missing. Ask the authority which history is "
-						    "valid", path,
-				 registry_network(v->bundle.registry));
-	if (v->contested)
-		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are in only one of the "
-						    "two conflicting histories of a forked log. "
-						    "Ask for a new file once the authority has "
-						    "chosen one", path, v->contested, all);
-	if (unsigned_count)
-		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are not proved, because "
-						    "their author has not signed them yet. Ask for "
-						    "a new file once they are signed. Other "
-						    "entries that are void (author revoked): %u",
-						    path, unsigned_count,
-				 all, v->pending + v->revoked - unsigned_count);
-	return 0;
-}
-
 int verify_doubts(const struct view *v, const char *path, struct fault *f)
 {
-	if (verify_certificate_doubts(v, path, f) < 0)
-		return -1;
-	if (v->revoked)
-		return fault_set(f, FAULT_UNPROVED, "%s: %u of %u entries are void, because the "
-						    "authority has revoked their author. If the "
-						    "file belongs to a certificate, verify the PDF",
-				 path, v->revoked,
-				 v->proved + v->pending + v->revoked + v->orphans);
-	return 0;
+	struct completeness attested = { .missing = NULL };
+	struct claim claim;
+	int rc = claim_of_file(&claim, v, f);
+	if (rc == 0)
+		rc = completeness_read(&attested, &v->bundle, &claim, f);
+	if (rc == 0)
+		rc = defect_refuse(v, &attested, NULL, path, f);
+	completeness_clear(&attested);
+	free(claim.device);
+	return rc;
 }
 
 /* --- the answer in a few lines, for people who know nothing of logs --- */
 
+/* Anyone can change a bundle's query, its date and its notes on missing entries, so this summary
+ * uses none of them. */
+
 /* Authors that are named; of a wide answer there may be hundreds. */
 #define NAMED_AUTHORS 4
+/* More devices than this are only counted. */
+#define NAMED_DEVICES 3
 
 /* A line that grows; what does not fit is left out. */
 struct line {
@@ -241,59 +223,58 @@ static void short_add(struct line *l, const char *fmt, ...)
 		l->used = sizeof l->text - 1;
 }
 
-/* Adds "erased: 4", or "erased" of a device that is alone. */
-static void add_count(struct line *l, const char *label, unsigned count, bool alone)
+/* Adds "erased: 4". */
+static void add_count(struct line *l, const char *label, unsigned count)
 {
 	char number[NUMBER_TEXT];
-	if (!count)
-		return;
-	short_add(l, "%s%s", l->used ? ", " : "", label);
-	if (!alone)
-		short_add(l, "%s%s", _(": "), number_text(count, l->french, number));
+	if (count)
+		short_add(l, "%s%s%s%s", l->used ? ", " : "", label, _(": "),
+			  number_text(count, l->french, number));
 }
 
-/* "serial 5CG8123ABC (HP), laptop" */
-static void say_device(const struct context *c, const struct life *l)
+static void say_device(const struct context *c, const struct view *v, const struct life *l)
 {
-	struct line text = { .french = c->french };
+	struct line text = { .french = c->french }, now = { .french = c->french };
 	char name[NAME_TEXT];
 	const char *type = word_label(&trac__device_type__descriptor, l->type, c->french);
-	short_add(&text, "%s%s%s", life_text(l, c->french, name), type ? ", " : "", type ? type : "");
-	said_print(c->out, _("Device:      "), text.text);
-}
-
-static const char *holder_of(const struct view *v, const struct life *l)
-{
 	const struct member *m = registry_by_name(v->bundle.registry, l->holder);
-	return safe(m && *m->title ? m->title : l->holder);
+	short_add(&text, "%s%s%s", life_text(l, c->french, name), type ? ", " : "", type ? type : "");
+	short_add(&now, "%s", life_state_label(l->state, c->french));
+	if (*l->holder)
+		short_add(&now, _(", at %s"), safe(m && *m->title ? m->title : l->holder));
+	said_print(c->out, _("Device:      "), text.text);
+	said_print(c->out, _("Data:        "), data_state_label(l->data, c->french));
+	said_print(c->out, _("State:       "), now.text);
 }
 
-static void say_short_devices(const struct context *c, const struct view *v)
+static void say_short_devices(const struct context *c, const struct view *v,
+			      const struct claim *claim)
 {
 	struct line data = { .french = c->french }, now = { .french = c->french };
-	unsigned by_data[DATA_FAILED + 1] = { 0 }, by_state[STATE_LOST + 1] = { 0 };
-	const struct life *last = NULL;
+	unsigned by_data[DATA_FAILED + 1] = { 0 }, by_state[STATE_LOST + 1] = { 0 }, count = 0;
+	const struct life *named[NAMED_DEVICES];
 	char number[NUMBER_TEXT];
 	for (unsigned i = 0; i < v->lives.count; i++) {
 		const struct life *l = &v->lives.life[i];
-		if (!v->asked[i])
+		if (!claim_has_life(claim, v, l))
 			continue;
 		by_data[l->data]++;
 		by_state[l->state]++;
-		last = l;
+		if (count < NAMED_DEVICES)
+			named[count] = l;
+		count++;
 	}
-	if (v->asked_count == 1)
-		say_device(c, last);
-	else
-		said_print(c->out, _("Devices:     "), number_text(v->asked_count, c->french, number));
-	if (!last)
+	if (count != 1)
+		said_print(c->out, _("Devices:     "), number_text(count, c->french, number));
+	if (count <= NAMED_DEVICES) {
+		for (unsigned i = 0; i < count; i++)
+			say_device(c, v, named[i]);
 		return;
+	}
 	for (unsigned i = 0; i <= DATA_FAILED; i++)
-		add_count(&data, data_state_label(i, c->french), by_data[i], v->asked_count == 1);
+		add_count(&data, data_state_label(i, c->french), by_data[i]);
 	for (unsigned i = 0; i <= STATE_LOST; i++)
-		add_count(&now, life_state_label(i, c->french), by_state[i], v->asked_count == 1);
-	if (v->asked_count == 1 && *last->holder)
-		short_add(&now, _(", at %s"), holder_of(v, last));
+		add_count(&now, life_state_label(i, c->french), by_state[i]);
 	said_print(c->out, _("Data:        "), data.text);
 	said_print(c->out, _("State:       "), now.text);
 }
@@ -332,7 +313,7 @@ static void say_doubt(const struct context *c, bool *said, const char *what, uns
 	struct line text = { .french = c->french };
 	if (!count)
 		return;
-	add_count(&text, what, count, false);
+	add_count(&text, what, count);
 	said_print(c->out, *said ? _("             ") : _("Beware:      "), text.text);
 	*said = true;
 }
@@ -346,13 +327,13 @@ static void say_alarms(const struct context *c, const struct view *v)
 		unsigned count = 0;
 		for (unsigned i = 0; i < v->parts.alarm_count; i++)
 			count += v->parts.alarm[i].kind == kind && !v->parts.alarm[i].healed;
-		add_count(&l, alarm_label(kind, c->french), count, false);
+		add_count(&l, alarm_label(kind, c->french), count);
 	}
 	for (unsigned i = 0; i < v->lives.count; i++) {
 		for (unsigned k = 0; k < v->lives.life[i].line_count; k++)
 			erasures += (v->lives.life[i].line[k].notes & NOTE_IMPLAUSIBLE) != 0;
 	}
-	add_count(&l, _("erasure doubtful"), erasures, false);
+	add_count(&l, _("erasure doubtful"), erasures);
 	if (l.used)
 		said_print(c->out, _("ALARM:       "), l.text);
 }
@@ -372,10 +353,10 @@ static bool is_vouched(const struct view *v)
 
 /* Prints the answer for people in some 15 lines. sure: every entry is proved. */
 static void verify_say_short(const struct context *c, const struct view *v, const char *path,
-			     const struct completeness *attested, bool sure)
+			     const struct claim *claim, const struct completeness *attested,
+			     bool sure)
 {
 	char more[SAID_ROOM];
-	char day[TIME_TEXT];
 	fprintf(c->out, "%s%s%s\n\n", ink(c->out, sure ? INK_GOOD : INK_ALARM),
 		sure ? _("This file is genuine.") : _("Do NOT rely on this file: it did not pass "
 						      "every check."),
@@ -390,7 +371,6 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 			    v->orphans);
 	say_doubt(c, &said, _("events written by a newer version of tracd, which this version "
 			      "cannot read"), v->unreadable);
-	const bool partly = v->bundle.message->cut || view_missing(v) > 0;
 	const char *proved = _("the author of each event is known, and no event was changed");
 	if (!sure)
 		proved = _("every event that is not listed above is unchanged and has a known "
@@ -404,22 +384,13 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 			_("no third party has cosigned, because the workshop belongs to no "
 			  "network"));
 	attested_print(attested, c->french, c->out);
-	said_print(c->out, _("Not proved:  "), partly
-		   ? _("this file does not prove that the events are true or complete. The node "
-		       "that made it knew that some events were missing, so ask a hub for a new "
-		       "file")
-		   : _("this file does not prove that the events are true, or that the "
-		       "workshops recorded everything. A newer file may contain more events"));
+	said_print(c->out, _("Not proved:  "),
+		   _("this file does not prove that the events are true, or that the "
+		     "workshops recorded everything. A newer file may contain more events"));
 	fputc('\n', c->out);
 	say_alarms(c, v);
-	say_short_devices(c, v);
+	say_short_devices(c, v, claim);
 	say_events(c, v);
-	const Trac__Bundle *m = v->bundle.message;
-	struct line l = { .french = c->french };
-	short_add(&l, "%s", date_text(m->made_ms, clock_zone(m->made_ms), c->french, day));
-	if (m->query && m->query[0])
-		short_add(&l, _(", about \"%s\""), safe(m->query));
-	said_print(c->out, _("File made:   "), l.text);
 	snprintf(more, sizeof more, _("To list every event and signature, run: %s"),
 		 shell_command("trac verify --detail %s", path).text);
 	said_more(c->out, more);
@@ -624,11 +595,33 @@ static void choose_former_key(const char *home, struct span file, struct verifie
 		*key = former;
 }
 
-static int check_attested(const struct view *v, struct completeness *out, struct fault *f)
+/* Prints what the bundle proves, and refuses it if it has a defect or lacks known entries. */
+static int answer(struct context *c, const struct arguments *a, const struct view *v,
+		  const struct verifier *authority, struct fault *f)
 {
-	struct claim claim;
-	const int rc = claim_of_bundle(&claim, v, f) < 0 ? -1
-		: completeness_read(out, &v->bundle, &claim, f);
+	const char *path = a->operand[0];
+	struct completeness attested = { .missing = NULL };
+	struct claim claim = { .device = NULL };
+	struct fault doubt;
+	unsigned left_out = 0;
+	int rc = -1;
+	if (check_all_known(c, a, v, authority, &left_out, f) < 0 || claim_of_file(&claim, v, f) < 0
+	    || completeness_read(&attested, &v->bundle, &claim, f) < 0)
+		goto out;
+	const bool sure = defect_refuse(v, &attested, NULL, path, &doubt) == 0
+			  && refuse_left_out(path, left_out, &doubt) == 0;
+	if (!c->json && !given(a, "detail"))
+		verify_say_short(c, v, path, &claim, &attested, sure);
+	else if (print(c, v, authority, &attested, f) < 0)
+		goto out;
+	if (!c->json)
+		verify_say_erased(c, &v->bundle);
+	if (sure)
+		rc = 0;
+	else
+		*f = doubt;
+out:
+	completeness_clear(&attested);
 	free(claim.device);
 	return rc;
 }
@@ -670,8 +663,6 @@ static int verify_file(struct context *c, const struct arguments *a, struct faul
 	char network[NETWORK_MAX + 1];
 	struct buffer bundle;
 	struct view v = { 0 };
-	struct completeness attested = { .missing = NULL };
-	unsigned left_out = 0;
 	zone_select("");                       /* Attestations state their times in UTC. */
 	if (given(a, "vkey"))
 		return verify_with_keys(c, a, f);
@@ -701,24 +692,7 @@ static int verify_file(struct context *c, const struct arguments *a, struct faul
 	if (rc == 0)
 		rc = home_policy(c->home, &v.reach.need, f);
 	if (rc == 0)
-		rc = check_all_known(c, a, &v, &authority, &left_out, f);
-	if (rc == 0)
-		rc = check_attested(&v, &attested, f);
-	if (rc == 0 && !c->json && !given(a, "detail"))
-		verify_say_short(c, &v, a->operand[0], &attested,
-				 !left_out && !completeness_is_refuted(&attested) &&
-				 verify_doubts(&v, a->operand[0], f) == 0);
-	else if (rc == 0)
-		rc = print(c, &v, &authority, &attested, f);
-	if (rc == 0 && !c->json)
-		verify_say_erased(c, &v.bundle);
-	if (rc == 0)
-		rc = attested_refuse(&attested, a->operand[0], f);
-	if (rc == 0)
-		rc = verify_doubts(&v, a->operand[0], f);
-	if (rc == 0)
-		rc = refuse_left_out(a->operand[0], left_out, f);
-	completeness_clear(&attested);
+		rc = answer(c, a, &v, &authority, f);
 	view_clear(&v);
 	buffer_clear(&bundle);
 	return rc;

@@ -9,12 +9,8 @@
 /* If the node of this home knows that names were erased from entries of a bundle, prints that a new
  * one is due. Returns their number. */
 unsigned verify_say_erased(const struct context *c, const struct opened_bundle *b);
-/* Fails with FAULT_UNPROVED if entries are contested, void or pending. path names the file in
- * the error. */
+/* Fails with FAULT_UNPROVED if trac verify refuses that bundle. path names its file. */
 int verify_doubts(const struct view *v, const char *path, struct fault *f);
-/* The same, but accepts signed void entries, because a certificate mentions them and does not rely
- * on them. */
-int verify_certificate_doubts(const struct view *v, const char *path, struct fault *f);
 
 /* Reads the key from --authority, text or file, else from the home. */
 int verify_authority(struct context *c, const struct arguments *a, struct verifier *v,

@@ -15,6 +15,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/wording/attested_text.h"
+#include "cli/core/wording/defect_text.h"
 #include "cli/render/completeness.h"
 #include "cli/terminal/screen.h"
 #include "cli/terminal/verb.h"
@@ -214,8 +215,7 @@ static int answer(const struct context *c, const struct verified_certificate *k,
 		  struct fault *f)
 {
 	struct fault doubt;
-	const bool sure = attested_refuse(k->attested, bundle, &doubt) == 0
-			  && verify_certificate_doubts(k->view, bundle, &doubt) == 0;
+	const bool sure = defect_refuse(k->view, k->attested, k->member, bundle, &doubt) == 0;
 	if (verify_print(c, k, sure, f) < 0)
 		return -1;
 	if (!sure)

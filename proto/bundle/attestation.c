@@ -227,7 +227,7 @@ bool attestations_extract(const Trac__Bundle *b, struct buffer *out)
 		if (*text != PIECE_MARK)
 			continue;
 		const long size = base64_read(piece, sizeof piece, text + 1, strlen(text + 1));
-		if (size < 0)
+		if (size < 0 || b->known[i]->size > 0)
 			return false;
 		write_bytes(out, piece, (size_t)size);
 	}

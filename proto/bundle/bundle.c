@@ -278,6 +278,21 @@ static bool is_checkpoint_verified(const struct member_log *kept, const Trac__Pr
 			  (struct span){ kept->checkpoint.data, kept->checkpoint.used });
 }
 
+/* Verifies the cosignatures on a checkpoint of that log. */
+static int read_vouches(struct proved_log *to, const struct head *head, const struct registry *r,
+			struct fault *f)
+{
+	struct log_id id;
+	log_id_of(to->origin, &id);
+	if (cosign_has_damaged_line(&head->note, registry_key(r, &id, head->c.size), r))
+		return fault_set(f, FAULT_UNPROVED, "log \"%s\": a cosignature is damaged. Ask for "
+						    "the file again", to->origin);
+	if (cosign_read(&to->vouches, &head->note, r, f) == 0)
+		return 0;
+	f->code = FAULT_UNPROVED;
+	return fault_prefix(f, "log \"%s\"", to->origin);
+}
+
 /* Which key signed that log, and who vouches for it. */
 static int prove_vouches(struct opened_bundle *b, const struct proving *p, struct fault *f)
 {
@@ -290,12 +305,10 @@ static int prove_vouches(struct opened_bundle *b, const struct proving *p, struc
 	to->has_end = p->has_end;
 	if (!p->is_signed)
 		return 0;
-	if (b->shared && !p->author && is_checkpoint_verified(b->shared, p->log)) {
+	if (b->shared && !p->author && is_checkpoint_verified(b->shared, p->log))
 		to->vouches = b->shared->vouches;
-	} else if (cosign_read(&to->vouches, &p->head.note, b->registry, f)) {
-		f->code = FAULT_UNPROVED;
-		return fault_prefix(f, "log \"%s\"", to->origin);
-	}
+	else if (read_vouches(to, &p->head, b->registry, f))
+		return -1;
 	log_id_of(to->origin, &id);
 	to->key = registry_key(b->registry, &id, p->head.c.size);
 	to->size = to->vouched_size = p->head.c.size;
@@ -322,11 +335,12 @@ static int prove_older(struct opened_bundle *b, const struct proving *p, struct 
 	if (!log->has_vouched)
 		return log->n_vouched_proof > 0 ? vouched_bad(log, f) : 0;
 	log_id_of(log->origin, &id);
-	if (registry_open(b->registry, &id, span_from(&log->vouched), &head, f) ||
-	    cosign_read(&to->vouches, &head.note, b->registry, f)) {
+	if (registry_open(b->registry, &id, span_from(&log->vouched), &head, f)) {
 		f->code = FAULT_UNPROVED;
 		return fault_prefix(f, "log \"%s\"", log->origin);
 	}
+	if (read_vouches(to, &head, b->registry, f))
+		return -1;
 	to->vouched_size = head.c.size;
 	for (size_t i = 0; i < log->n_entry; i++) {
 		if (!log->entry[i]->pending && log->entry[i]->index >= head.c.size)

@@ -11,21 +11,25 @@
 
 #define DAY_MS INT64_C(86400000)
 
-/* The member whose valid signature the attestation has, if it may attest this file. */
-static const struct member *find_hub(const struct attestation *a, const struct registry *r,
-				     const struct claim *claim)
+/* Returns the member whose valid signature the attestation has, or NULL. */
+static const struct member *find_signer(const struct attestation *a, const struct registry *r)
 {
 	const char *slash = strchr(a->hub, '/');
 	const struct member *m = slash ? registry_by_name(r, slash + 1) : NULL;
 	char name[ORIGIN_MAX + 1];
-	if (!m || (m->role != TRAC__ROLE__HUB && m->role != TRAC__ROLE__AUTHORITY)
-	    || m->revoked_from != REVOKED_NEVER || is_standalone(m->origin)
-	    || (claim->signer && strcmp(claim->signer, m->name) == 0))
+	if (!m)
 		return NULL;
 	member_lasting_name(m, name);
 	if (strcmp(name, a->hub) != 0 || verifier_check(&m->key, a->text, a->signature) < 0)
 		return NULL;
 	return m;
+}
+
+static bool may_attest(const struct member *m, const struct claim *claim)
+{
+	return (m->role == TRAC__ROLE__HUB || m->role == TRAC__ROLE__AUTHORITY)
+	       && m->revoked_from == REVOKED_NEVER && !is_standalone(m->origin)
+	       && !(claim->signer && strcmp(claim->signer, m->name) == 0);
 }
 
 static const struct proved_log *find_log(const struct opened_bundle *b, const char *origin)
@@ -179,7 +183,9 @@ int completeness_check(struct completeness *out, const struct opened_bundle *b, 
 	for (unsigned n = 0; n < ATTESTATIONS_MAX && all.size > 0 && is_parsed; n++) {
 		struct attestation a;
 		is_parsed = attestation_take(&all, &a);
-		const struct member *hub = is_parsed ? find_hub(&a, b->registry, claim) : NULL;
+		const struct member *signer = is_parsed ? find_signer(&a, b->registry) : NULL;
+		const struct member *hub = signer && may_attest(signer, claim) ? signer : NULL;
+		out->is_damaged |= !signer;
 		for (unsigned i = 0; hub && has_memory && i < a.log_count; i++)
 			has_memory = compare_entries(out, b, &a.log[i]);
 		const enum attestation_flaw flaw = hub ? count_hub(out, hub, &a, b, claim)
@@ -188,6 +194,10 @@ int completeness_check(struct completeness *out, const struct opened_bundle *b, 
 		attestation_clear(&a);
 	}
 	sort_missing(out);
+	if (out->is_damaged) {
+		out->hub_count = 0;
+		out->flaw = FLAW_INVALID;
+	}
 	if (out->hub_count > 0 && claim->made_ms > out->time_ms) {
 		const int64_t days = (claim->made_ms - out->time_ms) / DAY_MS;
 		out->days_old = days < INT_MAX ? (unsigned)days : INT_MAX;
@@ -204,7 +214,7 @@ int completeness_read(struct completeness *out, const struct opened_bundle *b,
 	if (attestations_extract(b->message, &all))
 		rc = completeness_check(out, b, (struct span){ all.data, all.used }, claim, f);
 	else
-		*out = (struct completeness){ .flaw = FLAW_INVALID };
+		*out = (struct completeness){ .flaw = FLAW_INVALID, .is_damaged = true };
 	buffer_clear(&all);
 	return rc;
 }

@@ -38,6 +38,7 @@ struct completeness {
 	char donor[TEXT_MAX + 1];                   /* "": only the devices that were named */
 	unsigned covered, device_count;             /* devices of the claim */
 	enum attestation_flaw flaw;                 /* of one that does not count */
+	bool is_damaged; /* One is malformed, or has a false signature. */
 	/* What any hub lists and the bundle lacks, ordered by log and index. */
 	unsigned missing_count, missing_room;
 	struct missing_entry *missing; /* owned */

@@ -103,6 +103,23 @@ int cosign_read(struct vouches *out, const struct note *n, const struct registry
 	return 0;
 }
 
+bool cosign_has_damaged_line(const struct note *n, const struct verifier *author,
+			     const struct registry *r)
+{
+	for (unsigned i = 0; i < registry_cosigners(r); i++) {
+		struct verifier v;
+		if (!counts(n, registry_cosigner(r, i), &v))
+			continue;
+		const struct span name = { (const uint8_t *)v.name, strlen(v.name) };
+		for (const struct note_line *line = n->line; line < n->line + n->count; line++) {
+			const bool has_id = memcmp(line->id, v.id, sizeof v.id) == 0;
+			if (has_id != span_equal(line->name, name) && !note_line_is(line, author))
+				return true;
+		}
+	}
+	return false;
+}
+
 static bool is_earlier(const struct note_line *line, const struct note_line *best)
 {
 	uint64_t time_s, best_s;

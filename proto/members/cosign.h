@@ -66,6 +66,11 @@ struct vouches {
 int cosign_read(struct vouches *out, const struct note *n, const struct registry *r,
 		struct fault *f);
 
+/* Returns true if a line has only the name or only the key id of a hub that counts. cosign_read()
+ * ignores such a line. `author` is the key of the log. */
+bool cosign_has_damaged_line(const struct note *n, const struct verifier *author,
+			     const struct registry *r);
+
 /* True if origin is that of a log of this member, in any epoch. */
 bool cosign_is_author(const struct member *m, struct span origin);
 

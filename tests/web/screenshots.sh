@@ -10,7 +10,7 @@ demo=$taken/tracd-demo-$UID
 trap 'tests/demo/stop.sh "$demo"; rm -rf "$taken"' EXIT
 
 take_demo() {
-	local siret
+	local siret sample
 	export NPM
 	NPM=$(realpath "$BUILD")/npm
 	tests/web/install.sh "$NPM"
@@ -22,6 +22,11 @@ take_demo() {
 		--year "$(jq .certificate_year "$demo/input/summary.json")" --out "$taken/fr" >/dev/null
 	cp "$taken"/fr/*.pdf doc/sample/justificatif.pdf
 	cp "$taken"/fr/*.bundle doc/sample/justificatif.bundle
+	for sample in doc/sample/{certificate,justificatif}.bundle; do
+		"$BUILD/bin/trac" verify "$sample" --authority doc/sample/authority.vkey --json |
+			jq -e 'all(.vouched[1:][]; .hubs > 0)' >/dev/null ||
+			{ echo "$sample is not cosigned" >&2; exit 1; }
+	done
 
 	node tests/demo/screenshots.mjs "$demo/addresses" "$taken/guide"
 }

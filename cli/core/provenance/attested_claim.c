@@ -1,5 +1,6 @@
 /* Derives from a file the question that its attestations must answer. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "cli/core/provenance/provenance.h"
 
@@ -29,23 +30,82 @@ static void add_life(struct claim *c, const struct view *v, const struct life *l
 		add_entry(c, v, first);
 }
 
-int claim_of_bundle(struct claim *out, const struct view *v, struct fault *f)
+/* A bundle without devices is about its loose disks. */
+static void add_loose_disks(struct claim *c, const struct view *v)
 {
-	const Trac__Bundle *m = v->bundle.message;
+	for (unsigned i = 0; v->lives.count == 0 && i < v->lives.other_count; i++) {
+		const struct life_line *line = &v->lives.other[i];
+		if (line->input->event->body_case == TRAC__EVENT__BODY_MEDIUM_RECEIVED)
+			add_entry(c, v, view_entry(v, line));
+	}
+}
+
+int claim_of_lookup(struct claim *out, const struct view *v, struct fault *f)
+{
 	if (claim_begin(out, v, f) < 0)
 		return -1;
-	out->made_ms = m->made_ms;
-	donor_number(m->query ? m->query : "", out->donor);
 	for (unsigned i = 0; i < v->lives.count; i++) {
 		if (v->asked[i])
 			add_life(out, v, &v->lives.life[i]);
 	}
-	for (unsigned i = 0; v->lives.count == 0 && i < v->lives.other_count; i++) {
-		const struct life_line *line = &v->lives.other[i];
-		if (line->input->event->body_case == TRAC__EVENT__BODY_MEDIUM_RECEIVED)
-			add_entry(out, v, view_entry(v, line));
-	}
+	add_loose_disks(out, v);
 	return 0;
+}
+
+/* Adds those entries of the bundle's log by which the attestation names devices. */
+static void add_named(struct claim *c, const struct view *v, const struct proved_log *l,
+		      const struct index_list *named)
+{
+	unsigned at = 0;
+	for (const struct proved_entry *e = v->bundle.entry + l->first;
+	     e < v->bundle.entry + l->first + l->count; e++) {
+		while (at < named->count && named->index[at] < e->index)
+			at++;
+		if (at < named->count && named->index[at] == e->index)
+			add_entry(c, v, e);
+	}
+}
+
+static void add_attested(struct claim *c, const struct view *v, const struct attestation *a)
+{
+	const struct opened_bundle *b = &v->bundle;
+	memcpy(c->donor, a->donor, sizeof c->donor);
+	for (const struct proved_log *l = b->log + 1; l < b->log + b->log_count; l++) {
+		for (unsigned i = 0; !l->branch && i < a->log_count; i++) {
+			if (strcmp(a->log[i].origin, l->origin) == 0)
+				add_named(c, v, l, &a->log[i].devices);
+		}
+	}
+}
+
+int claim_of_file(struct claim *out, const struct view *v, struct fault *f)
+{
+	struct buffer all = { .max = ATTESTATIONS_BYTES_MAX };
+	struct attestation first = { .log = NULL };
+	if (claim_begin(out, v, f) < 0)
+		return -1;
+	/* completeness_read() verifies the signature, and reports any damage. */
+	if (attestations_extract(v->bundle.message, &all) && all.used > 0
+	    && attestation_take(&(struct span){ all.data, all.used }, &first))
+		add_attested(out, v, &first);
+	attestation_clear(&first);
+	buffer_clear(&all);
+	if (out->device_count > 0)
+		return 0;
+	for (unsigned i = 0; i < v->lives.count; i++)
+		add_life(out, v, &v->lives.life[i]);
+	add_loose_disks(out, v);
+	return 0;
+}
+
+bool claim_has_life(const struct claim *c, const struct view *v, const struct life *l)
+{
+	for (unsigned i = 0; i < l->line_count; i++) {
+		if (l->line[i].input->event->n_device > 0
+		    && c->device[view_entry(v, &l->line[i]) - v->bundle.entry])
+			return true;
+	}
+	return false;
 }
 
 int claim_of_certificate(struct claim *out, const struct view *v, const struct donation *p,

@@ -11,7 +11,7 @@
 static bool is_proved(const struct view *v, const struct life_line *line)
 {
 	const struct proved_entry *e = view_entry(v, line);
-	return e->proof == LINE_PROVED && !e->contested;
+	return e->proof == LINE_PROVED && !e->contested && !bundle_members_forked(&v->bundle);
 }
 
 static void judge_device(const struct view *v, unsigned life, struct number_verdict *out)

@@ -19,7 +19,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/fields/fields.h"
 #include "proto/bundle/bundle.h"
-#include "proto/bundle/completeness.h"
+#include "proto/bundle/defect.h"
 #include "proto/donation/donation.h"
 #include "proto/event/event.h"
 #include "proto/history/history.h"
@@ -167,11 +167,19 @@ int numbers_check(const char *home, char *const *number, unsigned count, number_
 /* --- attestations by hubs that a bundle is complete --- */
 
 /* The caller frees out->device, also after a failure. */
-/* The claim of a bundle by itself: the devices that its query names. */
-int claim_of_bundle(struct claim *out, const struct view *v, struct fault *f);
+/* The claim of a bundle that is being made: the devices that its query names. */
+int claim_of_lookup(struct claim *out, const struct view *v, struct fault *f);
+/* The claim of a bundle that was received. Nobody signs its query, so the claim has the devices
+ * that its first attestation names, or else all. */
+int claim_of_file(struct claim *out, const struct view *v, struct fault *f);
+bool claim_has_life(const struct claim *c, const struct view *v, const struct life *l);
 /* The claim of a certificate: the devices in p, which were selected from v by choice. */
 int claim_of_certificate(struct claim *out, const struct view *v, const struct donation *p,
 			 const struct donor_choice *choice, struct fault *f);
+
+/* Pauses and returns true if the caller should repeat its lookup, because a signature or a
+ * cosignature is about to arrive. *pauses begins at 0. The pauses total at most eight seconds. */
+bool view_await_signatures(const struct view *v, unsigned *pauses);
 
 /* How often a caller repeats its lookup because a hub lists entries that the result lacks. */
 #define ATTESTED_LOOKUPS_MAX 3

@@ -133,13 +133,3 @@ json_t *attested_json(const struct completeness *c)
 			 "devices_covered", (int)c->covered, "missing", missing, "differs",
 			 (int)c->differs);
 }
-
-int attested_refuse(const struct completeness *c, const char *path, struct fault *f)
-{
-	if (!completeness_is_refuted(c))
-		return 0;
-	return fault_set(f, FAULT_UNPROVED,
-			 "%s: the file lacks events that a hub has attested. Ask a hub for the "
-			 "same document, and inform the network's authority",
-			 path);
-}

@@ -14,7 +14,5 @@ json_t *attested_json(const struct completeness *c);
 	" \"time\": time or null, \"days_old\": N, \"lagging\": bool (no attesting hub was up to date),\n" \
 	" \"donor\": string or null (the named devices only),\n" \
 	" \"devices\": N, \"devices_covered\": N, \"missing\": [reference], \"differs\": bool}"
-/* Fails with FAULT_UNPROVED if a hub contradicts the bundle at path. */
-int attested_refuse(const struct completeness *c, const char *path, struct fault *f);
 
 #endif

@@ -105,6 +105,7 @@ struct certificate {
 	const struct donation *donation;
 	const struct view *view;
 	const struct completeness *attested;
+	const char *warning; /* why trac verify will refuse the certificate, or NULL */
 	const char *subject; /* the donor, the lot or the list */
 	uint64_t stock;      /* 0 if it was not specified */
 	bool has_name, has_rate, embeds_bundle, is_compressed;
@@ -153,7 +154,7 @@ enum proof_match {
 struct verified_certificate {
 	struct verification *work;   /* private; the owner of all other members */
 	const struct attest *attest; /* the signed note */
-	const char *signer;          /* the member's title */
+	const char *member, *signer; /* the issuer's name and title */
 	const char *bundle;          /* the path of the file that contained the bundle */
 	const struct view *view;
 	const struct donation *donation;

@@ -275,20 +275,22 @@ static int refuse_forked(const struct view *v, struct fault *f)
 /* Fails in the cases in which trac verify would reject the certificate. */
 static int check_verifiable(const struct view *v, const char *issuer, struct fault *f)
 {
-	const struct member *self = registry_by_name(v->bundle.registry, issuer);
-	if (self && !member_may_link(self))
+	const enum bundle_defect defect = bundle_find_defect(&v->bundle, NULL, issuer);
+	if (defect == DEFECT_SIGNER_REVOKED)
 		return fault_set(f, FAULT_UNPROVED, "no certificate was written: this workshop is "
 						    "revoked, so nobody could verify it. Ask "
 						    "another member of the network to issue it");
-	if (bundle_members_forked(&v->bundle))
+	if (defect == DEFECT_MEMBERS_FORKED)
 		return fault_set(f, FAULT_UNPROVED, "no certificate was written: the list of "
 						    "members exists in two conflicting versions, "
 						    "so nobody could verify it. Ask the authority "
 						    "to replace its key");
-	if (v->contested)
+	if (defect == DEFECT_CONTESTED)
 		return refuse_forked(v, f);
-	const unsigned count = bundle_count_unsigned(&v->bundle);
-	return count ? fault_set(f, FAULT_UNPROVED, MESSAGE_NOT_SIGNED_YET, count, v->count) : 0;
+	if (defect == DEFECT_UNSIGNED)
+		return fault_set(f, FAULT_UNPROVED, MESSAGE_NOT_SIGNED_YET,
+				 bundle_count_unsigned(&v->bundle), v->count);
+	return 0;
 }
 
 /* Refuses a proof that would contain anything the donor cannot verify. */
@@ -589,15 +591,11 @@ int proof_look_up(struct proof_work *w, struct fault *f)
 	return check_limits(w, f);
 }
 
-/* tracd signs an event a moment after it has acknowledged it, and a script may be faster. */
-static int await_signature(struct proof_work *w, struct fault *f)
+static int await_signatures(struct proof_work *w, struct fault *f)
 {
 	struct fault ignored;                  /* attest() reports it */
-	for (unsigned pause_ms = 100; pause_ms <= 400; pause_ms *= 2) {
-		if (!w->query.view.pending || w->request->accepts_unsigned
-		    || check_reach(w, &ignored) < 0)
-			break;
-		usleep(pause_ms * 1000);
+	unsigned pauses = 0;
+	while (check_reach(w, &ignored) == 0 && view_await_signatures(&w->query.view, &pauses)) {
 		if (proof_look_up(w, f) < 0)
 			return -1;
 	}
@@ -631,7 +629,7 @@ int proof_make(struct proof_work *w, struct fault *f)
 {
 	const char *out = w->request->directory;
 	if (choice_read(&w->choice, &w->request->devices, w->home, f) < 0 || read_frame(w, f) < 0
-	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || await_signature(w, f) < 0
+	    || ask_member(w, f) < 0 || proof_look_up(w, f) < 0 || await_signatures(w, f) < 0
 	    || proof_ask_pairs(w, f) < 0 || attest(w, f) < 0 || proof_fill(w, f) < 0
 	    || (out && make_paths(w, out, f) < 0) || sign(w, f) < 0
 	    || client_check_operation(f) < 0)

@@ -10,6 +10,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "cli/core/wording/attested_text.h"
+#include "cli/core/wording/defect_text.h"
 #include "cli/workshop/certificate/proof_work.h"
 #include "cli/workshop/documents/book.h"
 #include "proto/base/hashtable.h"
@@ -105,6 +106,7 @@ json_t *certificate_json(const struct certificate *c)
 	json_object_set_new(all, "disks_erased", json_integer(p->total.loose_clean));
 	json_object_set_new(all, "year_unknown", lacking_json(p));
 	json_object_set_new(all, "waiting_rows", json_integer(w->frame.waiting));
+	json_object_set_new(all, "verifiable", json_boolean(!c->warning));
 	json_object_set_new(all, "replaces", json_boolean(w->replaces));
 	json_object_set_new(all, "compressed", json_boolean(c->is_compressed));
 	json_object_set_new(all, "lacks_reuse_section", json_boolean(lacks_reuse_section(w)));
@@ -146,6 +148,8 @@ static void fill_result(struct proof_work *w, struct certificate *out)
 		.donation = &w->proof,
 		.view = &w->query.view,
 		.attested = &w->frame.attested,
+		.warning = defect_warning(
+			bundle_find_defect(&w->query.view.bundle, &w->frame.attested, w->member)),
 		.subject = w->proof.donor,
 		.stock = w->frame.stock,
 		.has_name = proof_shows_name(&w->proof, &w->frame),

@@ -5,6 +5,7 @@
 #include "cli/core/output/files.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/defect_text.h"
 #include "cli/workshop/certificate/proof.h"
 #include "cli/workshop/documents/signature.h"
 #include "proto/members/standalone.h"
@@ -48,16 +49,13 @@ static int check_bundle(const char *path, const char *pdf, struct span bundle,
 
 static int check_author(struct verification *k, struct span note, struct fault *f)
 {
-	k->author = k->files.find_signer(k->query.view.bundle.registry, k->attest.origin, note, f);
-	if (k->author && k->author->revoked_from != REVOKED_NEVER)
-		return fault_set(f, FAULT_UNPROVED,
-				 "this certificate cannot be trusted: the "
-				 "authority revoked its signer \"%s\", and it "
-				 "may have been signed after that. Ask another "
-				 "member of the network to issue a new "
-				 "certificate",
-				 k->author->name);
-	return k->author ? 0 : -1;
+	const struct view *v = &k->query.view;
+	k->author = k->files.find_signer(v->bundle.registry, k->attest.origin, note, f);
+	if (!k->author)
+		return -1;
+	if (bundle_find_defect(&v->bundle, NULL, k->author->name) == DEFECT_SIGNER_REVOKED)
+		return defect_refuse(v, NULL, k->author->name, k->files.pdf, f);
+	return 0;
 }
 
 /* The document has the texts of some codes. It is read only if a member has signed it. */
@@ -254,6 +252,7 @@ int certificate_verify(const struct certificate_files *files, struct verified_ce
 	*out = (struct verified_certificate){
 		.work = k,
 		.attest = &k->attest,
+		.member = by->member,
 		.signer = by->title,
 		.bundle = k->bundle,
 		.view = &k->query.view,

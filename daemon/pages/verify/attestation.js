@@ -3,8 +3,8 @@
  * compute devices from events, so it takes their number from a certificate's signed summary, and
  * reports how many events of the file the hubs list.
  */
-/* global AUTHORITY, ENTRIES_MAX, LOGS_MAX, WORKSHOP, base64, fromLatin, hashLeaf, isSigned, latin,
-   rootOf, same */
+/* global AUTHORITY, ENTRIES_MAX, LOGS_MAX, WORKSHOP, base64, forged, fromLatin, hashLeaf, isSigned,
+   latin, rootOf, same */
 /* exported attestationText, checkAttestations, claimedDonor */
 
 /* "3-14 20", each with a space before it. left: how many indexes all logs may still have. */
@@ -53,7 +53,7 @@ function parseAttestation(text, start) {
 /* The attestations that a bundle carries; null stands for a malformed one. */
 function extractAttestations(b) {
 	const pieces = b.known.filter(({ origin }) => origin[0] === "+")
-		.map(({ origin }) => base64(origin.slice(1)));
+		.map(({ origin, size }) => size > 0 ? null : base64(origin.slice(1)));
 	if (pieces.includes(null))
 		return [null];
 	const text = pieces.map(latin).join(""), all = [];
@@ -62,11 +62,14 @@ function extractAttestations(b) {
 	return all;
 }
 
+/* Refuses an attestation that no member has signed. Returns null if its signer may not attest. */
 async function findAttester(a, registry, signer) {
 	const m = a && registry.member.find((other) => other.lasting === a.hub);
-	const may = m && m !== signer && m.role !== WORKSHOP && m.revokedFrom === Infinity &&
+	if (!m || !await isSigned(m.key.key, a.signed, a.signature))
+		throw forged("attestation");
+	const may = m !== signer && m.role !== WORKSHOP && m.revokedFrom === Infinity &&
 		!registry.network.endsWith(".standalone");
-	return may && await isSigned(m.key.key, a.signed, a.signature) ? m : null;
+	return may ? m : null;
 }
 
 /* The listed entries that the bundle lacks, and whether it has one in another form. */
@@ -114,14 +117,14 @@ function countCovered(a, b) {
 function findFlaw(result, a, b, claim) {
 	const covered = countCovered(a, b);
 	const isNarrower = claim.signer ? covered < claim.devices : covered === 0 && !a.donor;
-	if (isNarrower || ((claim.signer || a.donor) && a.donor !== claim.donor) ||
+	if (isNarrower || (claim.signer && a.donor !== claim.donor) ||
 	    (result.hubs.length && a.donor !== result.donor))
 		return "question";
 	const isHeld = (log) => log.sizeNeeded <= (a.logs.get(log.origin)?.size ?? 0);
 	return result.isContested ? "forked" : b.log.every(isHeld) ? "" : "behind";
 }
 
-/* claim: { donor, made, signer, devices }; a bundle by itself has only the first two. */
+/* claim: { donor, made, signer, devices }; a bundle by itself signs none of them. */
 async function checkAttestations({ message: b, registry, all, count }, claim) {
 	const checked = await Promise.all(extractAttestations(b).map(async (a) => {
 		const hub = await findAttester(a, registry, claim.signer);

@@ -56,13 +56,20 @@ async function openMembers(b, authority) {
 	return registry;
 }
 
-/* How many hubs vouch for a checkpoint. A line of theirs that does not verify is refused. */
+/* How many hubs vouch for a checkpoint. A line of theirs that does not verify is refused, and so
+ * is a line that has only their name or only their key id. */
 async function countHubs(registry, head) {
+	const author = registry.keyOf(head.origin, head.size) ?? registry.key;
+	const isAuthors = (line) => line.name === author.name && same(line.id, author.id);
 	let count = 0;
 	for (const hub of registry.hubs()) {
 		const isOwn = `${head.origin}/`.startsWith(`${hub.lasting}/`);
 		const key = await verifier(hub.lasting, COSIGNING_KEY, hub.cosignKey);
-		if (!isOwn && await isNoteOf(head.note, key))
+		if (isOwn)
+			continue;
+		if (head.note.line.some((line) => !isAuthors(line) && (line.name === key.name) !== same(line.id, key.id)))
+			throw damaged(key.name);
+		if (await isNoteOf(head.note, key))
 			count++;
 	}
 	return count;
@@ -126,6 +133,14 @@ async function openForks(registry, b) {
 	return forks;
 }
 
+/* Returns the first identifier of each signed event about a device, without repetitions. */
+function signedIdentifiers(b) {
+	const DEVICE = 6, VALUE = 2;
+	const values = b.log.flatMap((log) => log.entry).filter((entry) => !entry.pending)
+		.map((entry) => findField(findField(entry.bytes, DEVICE), VALUE));
+	return [...new Set(values.map((value) => value && cleanText(value)).filter(Boolean))];
+}
+
 /* Opens the bundle. progress is told how many entries are checked. */
 async function openBundle(bytes, authority, progress = () => {}) {
 	if (bytes.length === 0 || bytes.length > BUNDLE_BYTES_MAX)
@@ -167,7 +182,5 @@ async function openBundle(bytes, authority, progress = () => {}) {
 		if (log.entry.length)
 			authors.add(author.title || author.name);
 	}
-	return { message: b, registry, count, all, authors: [...authors], isForked: forks.has(authority.name),
-		made: b.made ?? 0, query: b.query ?? "",
-		isPartial: Boolean(b.cut) || b.known.some((known) => known.held < known.size) };
+	return { message: b, registry, count, all, authors: [...authors], isForked: forks.has(authority.name) };
 }

@@ -127,8 +127,7 @@ async function openCertificate(file, files, authority, progress) {
 
 async function openAlone({ bytes }, files, authority, progress) {
 	const opened = await openBundle(bytes, authority, progress);
-	const attestation = await checkAttestations(opened,
-		{ donor: donorNumber(opened.query), made: opened.made });
+	const attestation = await checkAttestations(opened, {});
 	return { ...opened, kind: "bundle", bundleHash: hex(await sha256(bytes)), attestation };
 }
 

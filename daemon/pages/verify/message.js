@@ -99,3 +99,22 @@ function unpack(schema, bytes) {
 	}
 	return message;
 }
+
+/* Returns the bytes of the first field with this number, or null. Unlike unpack(), it accepts any
+ * other field, because an event may come from a newer version. */
+function findField(bytes, wanted) {
+	const r = { bytes: bytes ?? [], at: 0 };
+	try {
+		while (r.at < r.bytes.length) {
+			const tag = takeNumber(r, 5);
+			if (tag % 8 !== 0 && tag % 8 !== 2)
+				break;
+			const value = tag % 8 === 0 ? takeNumber(r, 10) : takeBytes(r);
+			if (tag === 8 * wanted + 2)
+				return value;
+		}
+	} catch {
+		/* An entry need not be an event. */
+	}
+	return null;
+}

@@ -21,7 +21,7 @@ const scanned = location.hash.match(/^#sha256:([0-9a-f]{64})$/)?.[1];
 
 const isOther = (a) => Boolean(scanned && a.bundleHash && a.bundleHash !== scanned);
 
-/* The condition of exit code 0 in trac verify. Only a certificate may have void events. */
+/* The rule of proto/bundle/defect.h. Only a certificate may have void events. */
 const isSure = (a) => !a.isForked && !a.count.contested && !a.count.pending &&
 	(a.kind === "certificate" || !a.count.void) &&
 	!isOther(a) && !a.attestation?.isRefuted;
@@ -79,7 +79,7 @@ function unproved(a) {
 	if (a.kind === "receipt")
 		return words.unerased;
 	if (a.kind === "bundle")
-		return a.isPartial ? words.partial : words.open;
+		return words.open;
 	if (a.kind === "certificate")
 		return words.uncounted;
 	if (a.kind === "report")
@@ -93,13 +93,11 @@ function lines(a, authority) {
 	const all = [
 		[words.beware, doubts(a)],
 		[words.proved, proved(a)],
+		[words.identifiers, a.kind === "bundle" && names(signedIdentifiers(a.message))],
 		[words.attestation, a.attestation && say(attestationText(a.attestation))],
 		[words.unproved, say(unproved(a))],
 		[words.trust, say(words.authority(authority.name.slice(0, -8), hex(authority.id)))],
 	];
-	const made = day(a.made);
-	if (a.kind === "bundle")
-		all.push([words.made, a.query ? say(words.about(made, a.query)) : made]);
 	return all.filter(([, text]) => text);
 }
 

@@ -39,8 +39,7 @@ trac lille show 5CG7XK2 --json --proof "$WORK/bundle" >"$WORK/show"
 env -u TRAC_HOME "$BIN/trac" verify "$WORK/bundle" --authority "$VKEY" >"$WORK/verified" ||
 	fail "the bundle does not verify"
 
-say "a flipped byte is refused"
-"$BIN/trac" verify "$WORK/bundle" --authority "$VKEY" --json >"$WORK/intact"
+say "a flipped byte is refused, or changes nothing"
 size=$(stat -c %s "$WORK/bundle")
 for at in $((size / 5)) $((size / 3)) $((size / 2)) $((size * 2 / 3)) $((size - 40)); do
 	cp "$WORK/bundle" "$WORK/flipped"
@@ -48,12 +47,8 @@ for at in $((size / 5)) $((size / 3)) $((size / 2)) $((size * 2 / 3)) $((size - 
 	# shellcheck disable=SC2059  # the escape sequence is intended
 	printf "\\x$(printf %02x $((byte ^ 1)))" |
 		dd of="$WORK/flipped" bs=1 seek="$at" conv=notrunc status=none
-	if "$BIN/trac" verify "$WORK/flipped" --authority "$VKEY" --json >"$WORK/out" 2>/dev/null
-	then
-		# A damaged attestation counts as none, because anyone can remove it anyway.
-		jq -es '.[0] == .[1] or ((.[1].attestation | .state == "none" and .hubs == [])
-			and (map(del(.attestation)) | .[0] == .[1]))' \
-			"$WORK"/{intact,out} >/dev/null ||
+	if "$BIN/trac" verify "$WORK/flipped" --authority "$VKEY" >"$WORK/out" 2>/dev/null; then
+		diff -I 'verify --detail' "$WORK"/{verified,out} ||
 			fail "byte $at flipped and something else was shown as proved"
 	fi
 done

@@ -69,7 +69,7 @@ joined alpha
 certify attested
 attested '.hubs == ["authority"]' "$WORK/attested.bundle"
 edit rename "$WORK/attested.bundle" "$WORK/forged" authority luneville
-attested '.state == "none"' "$WORK/forged"
+refused 2 "attestation has no valid signature" verify "$WORK/forged"
 
 say "a certificate that a revoked member has signed"
 stop alpha
