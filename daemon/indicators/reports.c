@@ -44,6 +44,9 @@
 /* A hub that was updated tells it then: an update that is taken back has told nothing. */
 #define REPORT_AFTER_MS 3600000
 #define FACT_NAME_SIZE 32
+/* The limits on the other hand-overs of a device, and on the successive edits of a hand-over. */
+#define SIBLINGS_MAX 256
+#define VERSIONS_MAX 64
 
 /* --- who reads them --- */
 
@@ -266,7 +269,8 @@ static void begin_phase(struct reporting *r, enum phase phase, const struct posi
 	r->phase = phase;
 }
 
-bool reports_is_before(const struct indicators *self, struct position a, struct position b)
+/* Own entries are in the order in which they were recorded; only the present log grows. */
+static bool is_before(const struct indicators *self, struct position a, struct position b)
 {
 	return a.log == b.log ? a.index < b.index : b.log == self->own->number;
 }
@@ -293,10 +297,96 @@ static bool is_counted(struct indicators *self, struct txn *t, struct lines *l,
 		const struct position since = {
 			at->log, e->has_moved ? e->moved : emptied_place(t, at->log, at->index)
 		};
-		is = (!l->after || reports_is_before(self, *l->after, since))
-		     && (!l->before || reports_is_before(self, since, *l->before));
+		is = (!l->after || is_before(self, *l->after, since))
+		     && (!l->before || is_before(self, since, *l->before));
 		l->moved = e->moved > l->moved ? e->moved : l->moved;
 	}
+	unpack_free(e);
+	return is;
+}
+
+/* --- re-entries: a lost hand-over was edited, or undone and recorded again --- */
+
+static bool is_same_id(ProtobufCBinaryData a, ProtobufCBinaryData b)
+{
+	return a.len == EVENT_ID_SIZE && b.len == EVENT_ID_SIZE && !memcmp(a.data, b.data, a.len);
+}
+
+/* If an edit has made the event, moves *at to its original. An edit records the correction directly
+ * after the copy. */
+static bool move_to_original(struct indicators *self, struct txn *t, struct position *at)
+{
+	Trac__Event *copy = event_stored(t, *at);
+	Trac__Event *next = at->index + 1 < log_size(t, at->log)
+				    ? event_stored(t, (struct position){ at->log, at->index + 1 })
+				    : NULL;
+	const bool is_found = copy && next && next->body_case == TRAC__EVENT__BODY_CORRECTED
+			      && is_same_id(next->corrected->replacement, copy->id)
+			      && next->corrected->target.len == EVENT_ID_SIZE
+			      && recipients_find_event(self->privatedb, t,
+						       next->corrected->target.data, at);
+	unpack_free(copy);
+	unpack_free(next);
+	return is_found;
+}
+
+static bool is_withdrawn_without_row(struct indicators *self, struct txn *t, struct position at,
+				     struct period p)
+{
+	Trac__Event *e = event_stored(t, at), *typed = NULL;
+	struct fault ignored; /* Counting the rows reports the error. */
+	const bool is = e && e->has_kept && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+			&& is_in_period(p, recipients_month(e))
+			&& recipients_is_withdrawn(self->privatedb, t, e)
+			&& recipients_read(self->privatedb, e->id.data, &typed, NULL, &ignored)
+				   == 0;
+	unpack_free(typed);
+	unpack_free(e);
+	return is;
+}
+
+static bool is_hand_over(struct txn *t, struct position at)
+{
+	Trac__Event *e = event_stored(t, at);
+	const bool is = e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
+	unpack_free(e);
+	return is;
+}
+
+/* If the event is a re-entry, finds the earliest hand-over of the period that it replaces. */
+static bool find_lost(struct indicators *self, struct txn *t, struct position at, struct period p,
+		      struct position *lost)
+{
+	struct position candidate[1 + SIBLINGS_MAX], version = at;
+	unsigned versions = 0;
+	if (!is_hand_over(t, at))
+		return false;
+	*lost = at;
+	/* After an edit of the serial number, the earlier versions belong to another device. */
+	do {
+		const unsigned count = 1
+				       + kept_siblings(ledger_figures(self->ledger), t, version,
+						       candidate + 1, SIBLINGS_MAX);
+		candidate[0] = version;
+		for (unsigned i = 0; i < count; i++) {
+			if (is_before(self, candidate[i], *lost)
+			    && is_withdrawn_without_row(self, t, candidate[i], p))
+				*lost = candidate[i];
+		}
+	} while (++versions < VERSIONS_MAX && move_to_original(self, t, &version));
+	return position_compare(lost, &at) != 0;
+}
+
+/* Returns true if that hand-over is valid, and its row lacks the household's situation. */
+static bool is_blank(struct indicators *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE])
+{
+	Trac__Event *e;
+	struct fault ignored; /* Counting the row reports the error. */
+	const bool is = recipients_read(self->privatedb, id, &e, NULL, &ignored) > 0
+			&& e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+			&& e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER
+			&& !e->made_available->public_
+			&& !recipients_is_withdrawn(self->privatedb, t, e);
 	unpack_free(e);
 	return is;
 }
@@ -315,12 +405,14 @@ static bool is_reported_reentry(struct indicators *self, struct txn *t, struct r
 	struct lines *l = &r->lines;
 	struct position lost;
 	if ((!l->after && !(s->replaces_all && has_lost_rows(s)))
-	    || !reentry_find_lost(self, t, at, first_month_of(s->period), s->period.month, &lost))
+	    || !find_lost(self, t, at, s->period, &lost))
 		return false;
 	l->has_reentry = true;
-	l->has_blank_reentry |= reentry_is_blank(self, t, one->id);
-	return l->after && reports_is_before(self, lost, *l->after);
+	l->has_blank_reentry |= is_blank(self, t, one->id);
+	return l->after && is_before(self, lost, *l->after);
 }
+
+/* --- the passes over a period --- */
 
 static void take_difference(void *ctx, const struct contribution *c, int sign)
 {
