@@ -15,6 +15,8 @@
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
 /* A running node renews its listing every day. */
 #define LISTING_STALE_MS (3 * INT64_C(86400000))
+/* It sends that listing within this time after it has connected. */
+#define LISTING_WAIT_MS 10000
 /* The alert names this many silent workshops. */
 #define NAMED_MAX 5
 
@@ -37,13 +39,31 @@ static int64_t last_contact_ms(const struct server *self, struct txn *t, const s
 	return last_ms > now_ms || !strcmp(m->name, self->settings->member) ? now_ms : last_ms;
 }
 
-/* A node that was downgraded to 1.5.0 keeps its last listing, but no longer renews it. */
+/* Finds a connection with that member whose hello message has arrived. */
+static bool find_link(const struct server *self, const struct member *m,
+		      struct gossip_connection *out)
+{
+	for (unsigned i = 0;
+	     m && gossip_read_connection(replication_gossip(self->replication), i, out); i++) {
+		if (out->is_ready && out->member == m)
+			return true;
+	}
+	return false;
+}
+
+/* Returns NULL for a node that renews no listing with a version, such as one that was downgraded to
+ * 1.5.0. Returns "" while the listing of a node that has just connected may still arrive. */
 static const char *version_of(const struct server *self, const struct member *m, int64_t heard_ms)
 {
 	const Trac__Listing *l = partners_find_listing(self->partners, m);
+	struct gossip_connection link;
 	if (!strcmp(m->name, self->settings->member))
 		return TRAC_VERSION;
-	return l && *l->version && l->made_ms > heard_ms - LISTING_STALE_MS ? l->version : NULL;
+	if (l && *l->version && l->made_ms > heard_ms - LISTING_STALE_MS)
+		return l->version;
+	const bool is_new = find_link(self, m, &link)
+			    && clock_mono_ms() - link.opened_ms < LISTING_WAIT_MS;
+	return is_new ? "" : NULL;
 }
 
 int64_t members_silent_since_ms(const struct server *self, struct txn *t, const struct member *m)
@@ -179,18 +199,6 @@ out:
 		free(waiting.item[--waiting.count].data);
 	free(rows);
 	free(pointer);
-}
-
-/* Finds a connection with that member whose hello message has arrived. */
-static bool find_link(const struct server *self, const struct member *m,
-		      struct gossip_connection *out)
-{
-	for (unsigned i = 0;
-	     m && gossip_read_connection(replication_gossip(self->replication), i, out); i++) {
-		if (out->is_ready && out->member == m)
-			return true;
-	}
-	return false;
 }
 
 /* A connection to a workshop is of no use unless that workshop follows this node's log. */
