@@ -30,7 +30,9 @@ add_hub() { start_hubs "$1" && nodes+=("$1"); }
 lac() { BIN=${programs[lac]:-$TODAY} trac lac "$@"; }
 # record_year YEAR [SED-COMMAND]: 60 devices of every kind and fate, from September to November
 record_year() {
-	tests/lib/hand_overs.py lives 60 | sed "s/\"2026-/\"$1-/; ${2:-}" >"$WORK/events"
+	# A household whose situation is not known would make I03 a lower bound.
+	tests/lib/hand_overs.py lives 60 | sed 's/"public": "not_known"/"public": "everyone"/' |
+		sed "s/\"2026-/\"$1-/; ${2:-}" >"$WORK/events"
 	lac record -q - <"$WORK/events" >/dev/null
 	households=$(tests/lib/hand_overs.py counted "$WORK/events" | wc -l) year=$1
 }

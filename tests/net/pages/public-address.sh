@@ -63,7 +63,7 @@ wait_for 30 "the offline workshop has the address" label_has offline https://lil
 wait_for 30 "the hub lists the offline workshop's contact" lists offline@atelier.example
 
 say "the hub keeps the listings on disk"
-saved_listings() { [ "$(private_sql lille "SELECT count(*) FROM facts WHERE name LIKE 'listing %'")" = 3 ]; }
+saved_listings() { [ "$(private_sql lille "SELECT count(*) FROM facts WHERE name LIKE 'listing %'")" = 4 ]; }
 wait_for 30 "the hub has saved them" saved_listings
 stop lille
 start lille
