@@ -138,7 +138,8 @@ static int ask_device(struct context *c, char *device, bool forget, struct recip
 		return 0;
 	return fault_set(f, FAULT_ABSENT, "this workshop has no private record of who received \"%s\". If "
 					  "an older version of tracd recorded the hand-over, the details "
-					  "are in the shared log: see trac show", device);
+					  "are in the shared log: see trac show. If a restore has lost "
+					  "them, enter them again with trac edit", device);
 }
 
 /* --- for an auditor --- */

@@ -233,7 +233,7 @@ static int raise_alert(struct privacy *self, struct fault *f)
 		"recipient or household details (%lld), a person's name (%lld) or other typed text "
 		"(%lld), and also their notes and attachments. If a newer backup exists, stop "
 		"tracd and run trac restore --private DIR. Otherwise, complete the hand-overs that "
-		"trac stock --step incomplete lists, and run trac reload to end this alert",
+		"trac stock --step incomplete lists",
 		(long long)n[LOSS_RECIPIENT], (long long)n[LOSS_NAME], (long long)n[LOSS_TEXT]);
 	alert_incident(self->runtime, &self->losses.alert);
 	return 0;

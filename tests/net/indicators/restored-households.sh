@@ -86,7 +86,8 @@ incomplete LAC000000{C,D,F}
 report_on 2027-05-12
 hub_counts 2027-03 4 exact
 hub_counts 2027-04 1 at_least
-assert_json '.workshops[0].missing | test("1 hand-over of a past month")' trac authority workshops --json
+assert_json '.workshops[0].missing | test("1 hand-over of a past month")' \
+	trac authority workshops --json
 
 say "a household that is completed after the report of its month is added"
 trac lac edit LAC000000F public=low_income >/dev/null
