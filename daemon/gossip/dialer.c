@@ -123,14 +123,14 @@ static void observe(const struct dialer *d, struct target *t)
 	t->since_ms = d->ctx->now_ms;
 }
 
-/* The authority is a usual hub only in a network without hubs. */
+/* The authority is a usual hub only in a network with fewer than two hubs. */
 static void choose_usual_hubs(struct dialer *d)
 {
 	uint32_t member = NO_MEMBER;
 	for (unsigned i = 0; i < d->count; i++) {
 		if (i == 0 || member != NO_MEMBER)
 			member = next_candidate(d->ctx, member);
-		if (i > 0 && member == AUTHORITY_INDEX)
+		if (i > 0 && member == AUTHORITY_INDEX && d->ctx->hub_count >= 2)
 			member = NO_MEMBER;
 		set_target(d, &d->pair[i].usual, member);
 	}

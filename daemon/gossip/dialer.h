@@ -1,10 +1,11 @@
 /*
  * Chooses the servers that this node dials besides its configured peers.
  *
- * The node always dials its *usual hubs*, which are the first in its ranking. While one of them is
- * unreachable, it also tries *substitutes* in turn. The last substitute is the authority, whose
- * member log names any new hubs. A substitute is dropped only when the usual hub has been connected
- * for a while, so that an unsteady line causes no switching.
+ * The node always dials its *usual hubs*, which are the first in its ranking. With fewer than two
+ * hubs, the authority is one of them. While a usual hub is unreachable, the node also tries
+ * *substitutes* in turn. The last substitute is the authority, whose member log names any new hubs.
+ * A substitute is dropped only when the usual hub has been connected for a while, so that an
+ * unsteady line causes no switching.
  */
 #ifndef TRAC_GOSSIP_DIALER_H
 #define TRAC_GOSSIP_DIALER_H

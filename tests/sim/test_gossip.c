@@ -262,6 +262,24 @@ static void hubs_are_dialled(void **state)
 	lone_end(b);
 }
 
+static void the_authority_is_dialled_with_fewer_than_two_hubs(void **state)
+{
+	(void)state;
+	for (unsigned hubs = 0; hubs <= 2; hubs++) {
+		struct lone *b = lone_begin(6, hubs);
+		const struct member *m[8];
+		char *address = "tcp://server.example:7500";
+		struct buffer move = { .max = ENTRY_SIZE_MAX };
+		assert_int_equal(0, move_write(&move, "m0", 1, &address, 1, &(struct fault){ 0 }));
+		apply(b, &move);
+		step(b, (struct gossip_event){ .type = GOSSIP_ON_MEMBERS });
+		const unsigned count = gossip_list_dials(b->core, m, 8);
+		assert_int_equal(count, hubs == 0 ? 1 : 2);
+		assert_int_equal(m[count - 1]->role == TRAC__ROLE__AUTHORITY, hubs < 2);
+		lone_end(b);
+	}
+}
+
 /* --- bounds --- */
 
 static void a_full_hub_takes_a_few_megabytes(void **state)
@@ -409,6 +427,7 @@ int main(void)
 		cmocka_unit_test(never_signed_before_admission),
 		cmocka_unit_test(eager_to_few_lazy_to_others),
 		cmocka_unit_test(hubs_are_dialled),
+		cmocka_unit_test(the_authority_is_dialled_with_fewer_than_two_hubs),
 		cmocka_unit_test(a_full_hub_takes_a_few_megabytes),
 		cmocka_unit_test(unknown_pairs_are_ignored),
 		cmocka_unit_test(a_fork_that_is_settled_is_forgotten),
