@@ -291,6 +291,20 @@ static void say_server(struct context *c, const Trac__StatusReply *s)
 	}
 }
 
+/* In a small network, a workshop also stores the shipments between other members. */
+static void say_overdue(struct context *c, const Trac__StatusReply *s)
+{
+	char number[NUMBER_TEXT];
+	const bool is_own = s->role == TRAC__ROLE__WORKSHOP && s->has_own_limbo;
+	const uint64_t count = is_own ? s->own_limbo : s->limbo;
+	if (count)
+		say_say(c, dngettext("trac", "%s shipped device has not arrived. Run trac overdue to "
+					     "see which.",
+					     "%s shipped devices have not arrived. Run trac "
+					       "overdue to see which.", count),
+			number_text(count, c->french, number));
+}
+
 static uint64_t sql_behind(const Trac__StatusReply *s, const struct sql_state *sql)
 {
 	return s->entries > sql->sent ? s->entries - sql->sent : 0;
@@ -346,12 +360,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 		else if (!*sql.why.text)
 			say_say(c, "%s", _("PostgreSQL has all events."));
 	}
-	if (s->limbo)
-		say_say(c, dngettext("trac", "%s shipped device has not arrived. Run trac overdue to "
-					     "see which.",
-					     "%s shipped devices have not arrived. Run trac "
-					       "overdue to see which.", s->limbo),
-		    number_text(s->limbo, c->french, number));
+	say_overdue(c, s);
 	if (status_is_restored(s) && s->role != TRAC__ROLE__AUTHORITY)
 		say_say(c, "%s", _("This node was restored and has no member log yet. It will "
 				   "fetch that log from the next member that connects."));

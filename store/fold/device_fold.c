@@ -102,6 +102,16 @@ static int add_concerned(struct watches *now, const struct folding *g, const str
 	return rc;
 }
 
+/* A shipment concerns its sender and its recipient. */
+static int add_shipment_parties(struct watches *now, const struct life_input *shipment,
+				struct position at)
+{
+	const char *recipient = shipment->event->transfer_sent->recipient;
+	if (watches_add_member(now, WATCH_LIMBO, shipment->author, at) < 0)
+		return -1;
+	return recipient ? watches_add_member(now, WATCH_LIMBO, recipient, at) : 0;
+}
+
 /* Takes the watches that are caused by events of this device. Those of devices that have had its
  * disks belong to them. */
 static int watches_take(struct watches *now, const struct folding *g, const struct lives *l,
@@ -117,6 +127,8 @@ static int watches_take(struct watches *now, const struct folding *g, const stru
 		rc = watches_add(now, list[i].kind, list[i].at->event->time_ms, c->event[k].at);
 		if (!rc && list[i].kind == WATCH_ALARM)
 			rc = add_concerned(now, g, l, &list[i], c->event[k].at);
+		if (!rc && list[i].kind == WATCH_LIMBO)
+			rc = add_shipment_parties(now, list[i].at, c->event[k].at);
 		if (!rc && list[i].kind == WATCH_DISPUTE)
 			rc = watches_add_member(now, WATCH_DISPUTE, list[i].at->author,
 						c->event[k].at);
