@@ -23,6 +23,7 @@
 #include "cli/node/service.h"
 #include "cli/terminal/wrap.h"
 #include "proto/base/shell.h"
+#include "store/home/state_file.h"
 #include "store/private/key_check.h"
 #include "store/upkeep/backup.h"
 #include "store/upkeep/repair.h"
@@ -384,8 +385,11 @@ int restore_private(struct context *c, const char *folder, struct fault *f)
 		rc = made_keep(&k.made, f) < 0 ? -1 : print_replaced(c, &k, aside, f);
 	else
 		made_undo(&k.made);
-	if (rc == 0)
+	if (rc == 0) {
 		warn_of_key(c);
+		/* The incidents about lost private data ask for this command. */
+		state_file_write(c->home, STATE_INCIDENTS, (struct span){ 0 });
+	}
 	if (lock >= 0)
 		close(lock);
 	search_clear(&found);

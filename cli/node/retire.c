@@ -266,12 +266,11 @@ static int check_silence(struct context *c, const char *name, const Trac__Retire
 	if (r->absent > 0)
 		return fault_set(
 			f, FAULT_REFUSED,
-			"%s is not revoked: it did not answer (last known contact: %s), and other "
-			"members may hold events of it that are unknown here. Start its node with "
-			"tracd 1.4 or later, or else let its peer workshops connect and read its USB "
-			"drive. Then repeat the command. To void all but the events that are known "
-			"here, add --from %" PRIu64,
-			name, day, r->size);
+			"%s is not revoked: it did not answer (last known contact: %s). These absent "
+			"members may hold its last events: %s. Start its node with tracd 1.4 or later, "
+			"or let them connect and read its USB drive. To continue without them, and "
+			"void the events that are unknown here, add --from %" PRIu64,
+			name, day, r->absent_names ? r->absent_names : "?", r->size);
 	if (is_confirmed)
 		return 0;
 	if (!can_confirm(c))

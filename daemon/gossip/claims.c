@@ -208,6 +208,17 @@ void claims_count_report(struct claims *cl, const struct connection *c)
 		cl->facts.first_receiver_ms = earlier(cl->facts.first_receiver_ms, ctx->now_ms);
 }
 
+void claims_set_confirmed(struct claims *cl, unsigned member)
+{
+	cl->facts.members_size[member] = registry_size(cl->ctx->registry);
+}
+
+bool claims_has_confirmed(const struct claims *cl, unsigned member)
+{
+	const uint64_t reported = cl->facts.members_size[member];
+	return reported > 0 && reported <= log_table_state(cl->ctx->logs, ROW_MEMBERS)->proved;
+}
+
 void claims_receive_hello(struct claims *cl, struct connection *c, uint64_t size,
 			  bool is_quarantined)
 {

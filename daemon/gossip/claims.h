@@ -59,6 +59,10 @@ void claims_receive_hello(struct claims *cl, struct connection *c, uint64_t size
 			  bool is_quarantined);
 /* Counts the stored hello message as a report, if the peer is a member. */
 void claims_count_report(struct claims *cl, const struct connection *c);
+/* Implements GOSSIP_SET_CONFIRMED. */
+void claims_set_confirmed(struct claims *cl, unsigned member);
+/* Returns true if the member has reported a copy of the member log that is no longer than ours. */
+bool claims_has_confirmed(const struct claims *cl, unsigned member);
 void claims_receive(struct claims *cl, struct connection *c, uint64_t size, bool is_quarantined);
 
 /* Records that the peer's checkpoint of this size is being verified. The size 0 cancels the

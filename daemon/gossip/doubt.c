@@ -10,13 +10,6 @@
 
 #define ANY_ROLE 0
 
-/* Returns true if the member has reported a copy of the member log that is no longer than ours. */
-static bool has_confirmed(const struct gossip_node *n, unsigned member)
-{
-	const uint64_t reported = claims_facts(n->claims)->members_size[member];
-	return reported > 0 && reported <= log_table_state(n->ctx.logs, ROW_MEMBERS)->proved;
-}
-
 /* Returns true if the member log is complete, and all other members of a role have confirmed it. */
 static bool is_confirmed(const struct gossip_node *n, unsigned role)
 {
@@ -26,7 +19,7 @@ static bool is_confirmed(const struct gossip_node *n, unsigned role)
 	for (unsigned i = 0; i < registry_count(registry); i++) {
 		const struct member *m = registry_member(registry, i);
 		if (m != self && member_may_link(m) && (role == ANY_ROLE || m->role == role)
-		    && !has_confirmed(n, i))
+		    && !claims_has_confirmed(n->claims, i))
 			return false;
 	}
 	return self && members->seen <= members->proved;
@@ -38,7 +31,7 @@ static bool have_two_servers_confirmed(const struct gossip_node *n)
 	unsigned count = 0;
 	for (unsigned i = 0; i < registry_count(n->ctx.registry); i++) {
 		const struct member *m = registry_member(n->ctx.registry, i);
-		count += is_server(m) && member_may_link(m) && has_confirmed(n, i);
+		count += is_server(m) && member_may_link(m) && claims_has_confirmed(n->claims, i);
 	}
 	return count >= 2;
 }

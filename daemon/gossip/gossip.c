@@ -335,6 +335,17 @@ static void set_stated(struct gossip_node *n, const struct input *in)
 	own_log_trust_member_log(n->own);
 }
 
+static void set_consent(struct gossip_node *n, const struct input *in)
+{
+	(void)in;
+	own_log_consent(n->own);
+}
+
+static void set_confirmed(struct gossip_node *n, const struct input *in)
+{
+	claims_set_confirmed(n->claims, in->event->member);
+}
+
 /* The conditions of an event. If one does not hold, the event is counted and ignored. */
 enum {
 	NOT_STARTED = 1,
@@ -373,6 +384,8 @@ static const struct handler {
 	[GOSSIP_SET_VERIFYING] = { set_verifying, 0 },
 	[GOSSIP_SET_RELAYED] = { set_relayed, KNOWN_CONNECTION },
 	[GOSSIP_SET_STATED] = { set_stated, 0 },
+	[GOSSIP_SET_CONSENT] = { set_consent, 0 },
+	[GOSSIP_SET_CONFIRMED] = { set_confirmed, 0 },
 };
 
 static void dispatch(struct gossip_node *n, const struct gossip_event *event)

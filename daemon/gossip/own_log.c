@@ -119,7 +119,7 @@ static bool request_move(struct own_log_machine *o)
 
 static void begin_quarantine(struct own_log_machine *o)
 {
-	o->facts.has_consent = o->facts.has_statement_consent = false;
+	o->facts.has_consent = false;
 	o->facts.doubts_member_log = o->ctx->is_authority && !o->ctx->is_standalone;
 	begin_uncertainty(o);
 	request_move(o);
@@ -138,8 +138,7 @@ void own_log_suspend(struct own_log_machine *o, bool is_suspended)
 
 void own_log_consent(struct own_log_machine *o)
 {
-	o->facts.has_consent = own_log_is_quarantined(o);
-	o->facts.has_statement_consent = true;
+	o->facts.has_consent = true;
 	o->is_uncertain = false;
 	o->facts.retry_ms = 0;
 }

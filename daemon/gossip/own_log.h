@@ -24,11 +24,10 @@ enum own_log_state {
 struct own_log_facts {
 	enum own_log_state state;
 	bool is_suspended; /* see GOSSIP_SET_SUSPENDED */
-	bool has_consent;  /* The administrator has consented during this quarantine. */
+	bool has_consent;  /* The administrator has consented since the last quarantine began. */
 	/* The authority's member log may be incomplete, from a quarantine until all members have
 	 * confirmed it, or until its next statement. */
 	bool doubts_member_log;
-	bool has_statement_consent;  /* The administrator has consented to the next statement. */
 	unsigned verifying;          /* checkpoints of the own log whose result is outstanding */
 	uint64_t known_size;         /* the largest size that is known to have been signed */
 	uint64_t known_members_size; /* the same for the member log, at the authority */

@@ -446,13 +446,12 @@ void signing_decide(const struct signing_inputs *in, struct gossip_decision *out
 void signing_decide_statement(const struct signing_inputs *in, struct gossip_decision *out)
 {
 	const struct gossip_log_state *members = stored(in, ROW_MEMBERS);
-	const uint64_t *reported = claims_facts(in->claims)->members_size;
 	*out = (struct gossip_decision){ .verdict = GOSSIP_SIGN_NOW, .until_ms = in->ctx->now_ms };
-	if (!in->own->doubts_member_log || in->own->has_statement_consent)
+	if (!in->own->doubts_member_log || in->own->has_consent)
 		return;
 	for (unsigned i = AUTHORITY_INDEX + 1; i < registry_count(in->ctx->registry); i++) {
 		const struct member *m = registry_member(in->ctx->registry, i);
-		if (member_may_link(m) && (reported[i] == 0 || reported[i] > members->proved))
+		if (member_may_link(m) && !claims_has_confirmed(in->claims, i))
 			await(out, m);
 	}
 	if (out->awaited_count > 0)

@@ -143,6 +143,17 @@ void gossip_decide_statement(const struct gossip_node *n, struct gossip_decision
 	signing_decide_statement(&in, out);
 }
 
+bool gossip_has_consent(const struct gossip_node *n)
+{
+	const struct own_log_facts *own = own_log_facts(n->own);
+	return own->has_consent && (own_log_is_quarantined(n->own) || own->doubts_member_log);
+}
+
+bool gossip_has_confirmed(const struct gossip_node *n, unsigned member)
+{
+	return own_log_facts(n->own)->doubts_member_log && claims_has_confirmed(n->claims, member);
+}
+
 bool gossip_may_cosign(const struct gossip_node *n, int64_t now_ms)
 {
 	return cosign_timer_is_ready(n->cosigning, now_ms);

@@ -105,13 +105,17 @@ static bool is_connected(const struct indicators *self, const struct member *m)
 	return false;
 }
 
-/* Counts the members that may hold entries of the workshop which this node has not seen. */
-static unsigned count_absent(const struct indicators *self, const struct member *workshop)
+/* Counts and names the members that may hold entries of the workshop which this node has not seen. */
+static unsigned list_absent(const struct indicators *self, const struct member *workshop,
+			    char names[MEMBER_LIST_TEXT])
 {
 	unsigned count = 0;
 	for (unsigned i = 1; i < registry_count(self->registry); i++) {
 		const struct member *m = registry_member(self->registry, i);
-		count += m != workshop && member_may_link(m) && !is_connected(self, m);
+		if (m == workshop || !member_may_link(m) || is_connected(self, m))
+			continue;
+		member_list_append(names, m);
+		count++;
 	}
 	return count;
 }
@@ -134,7 +138,7 @@ static int describe(struct indicators *self, const struct member *m, Trac__Retir
 		out->has_is_pending = true;
 	out->size = log.head[HEAD_SEEN];
 	out->answered = is_asked && r->answer == ANSWER_CLOSED;
-	out->absent = out->answered ? 0 : count_absent(self, m);
+	out->absent = out->answered ? 0 : list_absent(self, m, out->absent_names);
 	if (out->answered)
 		out->is_pending = log.held < r->size || log.held < out->size;
 	else
@@ -164,7 +168,9 @@ void indicators_answer_retire(struct indicators *self, const Trac__Request *requ
 	const Trac__RetireRequest *q = request->retire;
 	const struct retirement *r = self->retirement;
 	Trac__RetireReply reply = TRAC__RETIRE_REPLY__INIT;
+	char absent_names[MEMBER_LIST_TEXT] = "";
 	struct fault f;
+	reply.absent_names = absent_names;
 	const struct member *m = find_workshop(self, q->name, &f);
 	if (m && (q->ask || (r->answer == ANSWER_BUSY && strcmp(r->name, m->name) == 0)))
 		send_request(self, m->name);

@@ -421,7 +421,7 @@ static void rename_references(struct privatedb *self)
 		return;
 	fault_prefix(&f, "undo may fail for events recorded before this node was renamed. Restart "
 			 "tracd to fix this");
-	alert_incident(self->runtime, &f);
+	alert_raise(self->runtime, TOPIC_DAMAGE, &f);
 }
 
 /* --- opening and closing --- */

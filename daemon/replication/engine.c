@@ -66,7 +66,7 @@ static bool may_cosign(struct replication *self)
 	if (!keys_cosigner(self->keys))
 		return false;
 	if (replication_check_cosigner(self, &f) < 0) {
-		alert_incident(self->runtime, &f);
+		alert_raise(self->runtime, TOPIC_SIGN_KEY, &f);
 		return false;
 	}
 	/* A cosignature is dated. */
@@ -120,6 +120,7 @@ void engine_report(struct replication *self, const struct gossip_event *ev)
 			execute(self, &e->effects.item[i]);
 	}
 	e->stepping = false;
+	recovery_follow(self);
 }
 
 void replication_check_sleep(struct replication *self)
@@ -168,6 +169,7 @@ void engine_tick(struct replication *self)
 void replication_consent(struct replication *self)
 {
 	engine_report(self, &(struct gossip_event){ .type = GOSSIP_ON_CONSENT });
+	recovery_update(self);
 }
 
 void replication_inquire(struct replication *self, uint32_t link)
@@ -227,5 +229,6 @@ int replication_create_gossip(struct replication *self, struct fault *f)
 	if (!self->gossip)
 		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
 	replication_update_keys(self);
+	recovery_load(self);
 	return 0;
 }

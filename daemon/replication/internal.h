@@ -36,9 +36,13 @@ struct replication {
 	struct asker *asker;
 	struct arrivals *arrivals;
 	struct report_keys *report_keys; /* only at a hub */
-	bool founded;        /* This run has founded the network, so there is no mark yet. */
 	uint32_t former_log; /* This log has entries that were recorded under a former name. */
 	struct job epoch_due, rekey_due, former_due;
+	struct {
+		struct job update;
+		uint64_t saved_hash; /* of the file STATE_RECOVERY */
+		bool is_over;        /* Neither that file nor an alert needs an update. */
+	} recovery;
 	struct {
 		unsigned logs, policy;
 		int64_t due_ms;
@@ -143,6 +147,15 @@ void engine_tick(struct replication *self);
 void arrivals_create(struct replication *self);
 void arrivals_destroy(struct replication *self);
 
+/* --- recovery.c --- */
+
+/* Passes the saved answers to a new state machine. */
+void recovery_load(struct replication *self);
+/* Call it after each step of the state machine. It schedules recovery_update() if necessary. */
+void recovery_follow(struct replication *self);
+/* Updates the alerts, and saves the answers. */
+void recovery_update(void *replication);
+
 /* --- scope.c --- */
 
 /* Reads whether the scope has begun. Call it before the state machine is created. */
@@ -227,8 +240,9 @@ int standalone_open(struct replication *self, struct fault *f);
 
 /* --- membership.c --- */
 
-/* Builds the registry from the store. At its first start, the authority writes entry 0. */
-int membership_open(struct replication *self, struct fault *f);
+/* Builds the registry from the store. At its first start, the authority writes entry 0, and sets
+ * *is_founding. */
+int membership_open(struct replication *self, bool *is_founding, struct fault *f);
 /* Applies stored statements that are not applied yet. Returns true if the registry has grown. It
  * stops with an alert at a statement that this version does not understand. */
 bool membership_follow(struct replication *self);

@@ -112,10 +112,9 @@ static int found_network(struct replication *self, struct fault *f)
 
 /* Refuses to start an authority whose key differs from the one in the member log, because it would
  * fork the log. */
-static int check_key(const struct replication *self, struct fault *f)
+static int check_key(const struct replication *self, bool is_founding, struct fault *f)
 {
-	if (!keys_member_signer(self->keys)
-	    || (registry_size(self->registry) == 0 && !self->founded)
+	if (!keys_member_signer(self->keys) || (registry_size(self->registry) == 0 && !is_founding)
 	    || !memcmp(signer_verifier(keys_member_signer(self->keys))->key,
 		       registry_verifier(self->registry)->key, KEY_SIZE))
 		return 0;
@@ -158,7 +157,7 @@ static void await(struct replication *self)
 	alert_raise(self->runtime, TOPIC_MEMBERS, &f);
 }
 
-int membership_open(struct replication *self, struct fault *f)
+int membership_open(struct replication *self, bool *is_founding, struct fault *f)
 {
 	struct txn *t;
 	uint64_t size;
@@ -167,17 +166,17 @@ int membership_open(struct replication *self, struct fault *f)
 	t = txn_begin(self->store, false, f);
 	if (!t)
 		return -1;
-	self->founded = keys_member_signer(self->keys) && size == 0 && may_found(self, t);
+	*is_founding = keys_member_signer(self->keys) && size == 0 && may_found(self, t);
 	if (txn_commit(t, f) < 0)
 		return -1;
-	if (keys_member_signer(self->keys) && size == 0 && !self->founded)
+	if (keys_member_signer(self->keys) && size == 0 && !*is_founding)
 		await(self);
-	if (size == 0 && check_key(self, f) < 0)
+	if (size == 0 && check_key(self, *is_founding, f) < 0)
 		return -1;
-	if (self->founded && found_network(self, f) < 0)
+	if (*is_founding && found_network(self, f) < 0)
 		return -1;
 	membership_follow(self);
-	return check_key(self, f);
+	return check_key(self, *is_founding, f);
 }
 
 bool membership_follow(struct replication *self)
@@ -304,10 +303,19 @@ int replication_check_member_log(const struct replication *self, struct fault *f
 		"change. The authority must first replace its key: see trac member succession");
 }
 
+void member_list_append(char list[MEMBER_LIST_TEXT], const struct member *m)
+{
+	const size_t used = strlen(list);
+	const bool fits = used + strlen(", ") + strlen(m->name) + sizeof ", ..."
+			  <= MEMBER_LIST_TEXT;
+	if (!strstr(list, ", ..."))
+		snprintf(list + used, MEMBER_LIST_TEXT - used, "%s%s", used ? ", " : "",
+			 fits ? m->name : "...");
+}
+
 int replication_check_awaited(const struct replication *self, struct fault *f)
 {
-	enum { NAMED_MAX = 5 };
-	char names[NAMED_MAX * (MEMBER_NAME_MAX + 2) + 8] = "";
+	char names[MEMBER_LIST_TEXT] = "";
 	struct gossip_decision d;
 	gossip_decide_statement(self->gossip, &d);
 	if (d.verdict == GOSSIP_SIGN_NOW)
@@ -317,16 +325,14 @@ int replication_check_awaited(const struct replication *self, struct fault *f)
 			f, FAULT_BUSY,
 			"this authority is still fetching a newer list of members. Try again in a "
 			"minute. If the list never arrives, run trac recover --consent");
-	for (unsigned i = 0; i < d.awaited_count && i <= NAMED_MAX; i++) {
-		const size_t used = strlen(names);
-		snprintf(names + used, sizeof names - used, "%s%s", i > 0 ? ", " : "",
-			 i < NAMED_MAX ? d.awaited[i]->name : "...");
-	}
+	for (unsigned i = 0; i < d.awaited_count; i++)
+		member_list_append(names, d.awaited[i]);
 	return fault_set(
 		f, FAULT_REFUSED,
-		"this authority was restored, and changes no member until all members have "
-		"confirmed its list. It awaits: %s. Let them connect. If no member was changed "
-		"after the backup, run trac recover --consent",
+		"this authority was restored. Until all members have confirmed its list of members, it "
+		"changes no member and attests no certificate. It awaits: %s. Let them connect. If no "
+		"member was changed after the backup, you can continue without them: run trac recover "
+		"--consent",
 		names);
 }
 

@@ -22,15 +22,16 @@ static int open_transport(struct replication *self, struct fault *f)
 
 static int open_parts(struct replication *self, struct fault *f)
 {
+	bool is_founding = false;
 	ledger_set_report_reader(self->ledger, report_keys_open, self);
 	if (standalone_open(self, f) < 0 || open_transport(self, f) < 0
-	    || watermark_begin(self->ledger, f) < 0 || membership_open(self, f) < 0
+	    || watermark_begin(self->ledger, f) < 0 || membership_open(self, &is_founding, f) < 0
 	    || epoch_open(self, f) < 0 || rekey_open(self, f) < 0 || scope_open(self, f) < 0
 	    || watermark_open(self->ledger, f) < 0 || report_keys_create(self, f) < 0)
 		return -1;
 	if (ledger_is_standalone(self->ledger))
 		return watermark_check_standalone(self->ledger, f);
-	return watermark_check_store(self->ledger, self->founded, rekey_is_misnamed(self), f);
+	return watermark_check_store(self->ledger, is_founding, rekey_is_misnamed(self), f);
 }
 
 static void maintain(void *ctx)
@@ -56,6 +57,8 @@ struct replication *replication_create(const struct replication_dependencies *d,
 		.own = ledger_own_log(d->ledger),
 	};
 	arrivals_create(self);
+	job_init(&self->recovery.update, self->runtime, "follow the recovery", recovery_update,
+		 self);
 	if (open_parts(self, f) < 0) {
 		replication_destroy(self);
 		return NULL;
@@ -71,6 +74,7 @@ void replication_destroy(struct replication *self)
 	job_cancel(&self->epoch_due);
 	job_cancel(&self->rekey_due);
 	job_cancel(&self->former_due);
+	job_cancel(&self->recovery.update);
 	report_keys_destroy(self);
 	arrivals_destroy(self);
 	asker_destroy(self);

@@ -233,6 +233,10 @@ int replication_add_statement(struct replication *self, struct span statement, s
 int replication_check_authority(const struct replication *self, struct fault *f);
 /* Fails if the member log is forked. */
 int replication_check_member_log(const struct replication *self, struct fault *f);
+/* This size leaves room in a message for the advice that follows the list. */
+#define MEMBER_LIST_TEXT 140
+/* Appends the name of a member to a list for a message. A full list ends with an ellipsis. */
+void member_list_append(char list[MEMBER_LIST_TEXT], const struct member *m);
 /* Fails, and names the members, while a restored authority awaits their copies of the member
  * log. */
 int replication_check_awaited(const struct replication *self, struct fault *f);

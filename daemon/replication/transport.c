@@ -319,7 +319,7 @@ static void note(struct replication *self, struct reader *r)
 		return;
 	fault_copy(&f, FAULT_PROTOCOL, text);
 	if (level == LOG_ALERT)
-		alert_incident(self->runtime, &f);
+		alert_passing_incident(self->runtime, &f);
 	else
 		log_line(level, "net: %s", text);
 }

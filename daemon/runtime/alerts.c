@@ -4,6 +4,9 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/runtime/internal.h"
+#include "store/home/state_file.h"
+
+#define INCIDENTS_BYTES_MAX (ALERTS_MAX * sizeof(struct alert))
 
 /* Whether the alert is of that topic, or of one that a bare topic stands for. */
 static bool is_about(const struct alert *a, uint64_t topic)
@@ -51,10 +54,54 @@ static bool add(struct alerts *a, uint64_t topic, const struct fault *f, bool mi
 	return true;
 }
 
+/* If the file cannot be written, the incidents last only until the next start. */
+static void save_incidents(const struct runtime *self)
+{
+	struct buffer file = { .max = INCIDENTS_BYTES_MAX };
+	for (unsigned i = 0; i < self->alerts.count; i++) {
+		const struct alert *a = &self->alerts.item[i];
+		if (!a->is_saved)
+			continue;
+		write_u64(&file, (uint64_t)a->since_ms);
+		write_u8(&file, a->fault.code);
+		write_text(&file, a->fault.text);
+		write_text(&file, a->fault.parts);
+	}
+	state_file_write(self->settings.home, STATE_INCIDENTS,
+			 (struct span){ file.data, file.used });
+	buffer_clear(&file);
+}
+
+void alerts_load_incidents(struct runtime *self)
+{
+	struct buffer file = { .max = INCIDENTS_BYTES_MAX };
+	struct reader r;
+	state_file_read(self->settings.home, STATE_INCIDENTS, &file);
+	reader_init(&r, file.data, file.used);
+	while (!reader_done(&r) && self->alerts.count < ALERTS_MAX) {
+		char text[FAULT_TEXT_MAX], parts[FAULT_PARTS_MAX];
+		struct alert a = { TOPIC_PAST, .since_ms = (int64_t)read_u64(&r),
+				   .is_saved = true };
+		const uint8_t code = read_u8(&r);
+		read_text(&r, text, sizeof text);
+		read_text(&r, parts, sizeof parts);
+		if (r.failed)
+			break;
+		fault_take(&a.fault, code, text, parts);
+		self->alerts.item[self->alerts.count++] = a;
+	}
+	buffer_clear(&file);
+}
+
 void alert_raise(struct runtime *self, uint64_t topic, const struct fault *f)
 {
-	if (add(&self->alerts, topic, f, false))
-		log_line(LOG_ALERT, "%s", f->text);
+	if (!add(&self->alerts, topic, f, false))
+		return;
+	log_line(LOG_ALERT, "%s", f->text);
+	if (topic != TOPIC_PAST)
+		return;
+	self->alerts.item[self->alerts.count - 1].is_saved = true;
+	save_incidents(self);
 }
 
 void alert_raise_text(struct runtime *self, uint64_t topic, const char *words)
@@ -92,6 +139,17 @@ void alert_incident(struct runtime *self, const struct fault *f)
 void alert_incident_text(struct runtime *self, const char *words)
 {
 	alert_raise_text(self, TOPIC_PAST, words);
+}
+
+void alert_passing_incident(struct runtime *self, const struct fault *f)
+{
+	if (add(&self->alerts, TOPIC_PAST, f, false))
+		log_line(LOG_ALERT, "%s", f->text);
+}
+
+bool alert_is_raised(struct runtime *self, uint64_t topic)
+{
+	return alerts_find(&self->alerts, topic) != NULL;
 }
 
 /* An alert that was only reworded is raised again before this runs. */
@@ -158,12 +216,14 @@ const struct alerts *runtime_alerts(const struct runtime *self)
 	return &self->alerts;
 }
 
-void alerts_clear_incidents(struct alerts *a)
+void alerts_clear_incidents(struct runtime *self)
 {
+	struct alerts *a = &self->alerts;
 	for (unsigned i = a->count; i-- > 0;) {
-		if (a->item[i].topic == TOPIC_PAST)
+		if (is_about(&a->item[i], TOPIC_PAST))
 			take_out(a, i);
 	}
+	save_incidents(self);
 }
 
 const char *alerts_find_grave(const struct alerts *a)

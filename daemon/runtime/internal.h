@@ -31,6 +31,7 @@ struct runtime {
 
 /* This is the job that logs the ends of alerts. */
 void alerts_log_ended(void *runtime);
-void alerts_clear_incidents(struct alerts *a);
+void alerts_load_incidents(struct runtime *self);
+void alerts_clear_incidents(struct runtime *self);
 
 #endif

@@ -33,6 +33,7 @@ struct runtime *runtime_create(const struct settings *settings, struct spawner *
 	self->started_ms = clock_wall_ms();
 	job_init(&self->log_ended, self, "log ended alerts", alerts_log_ended, self);
 	job_init(&self->maintenance, self, "maintenance", on_maintenance, self);
+	alerts_load_incidents(self);
 	return self;
 }
 
@@ -94,7 +95,7 @@ int runtime_reload(struct runtime *self, char late[SETTINGS_NAMES_MAX], struct f
 	if (*late)
 		log_line(LOG_NOTE, "these settings take effect only after a restart: %s", late);
 	log_init("tracd", now->log_level);
-	alerts_clear_incidents(&self->alerts);
+	alerts_clear_incidents(self);
 	return 0;
 }
 

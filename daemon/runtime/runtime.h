@@ -145,6 +145,7 @@ struct alert {
 	struct fault fault;
 	int64_t since_ms; /* This is wall-clock time. */
 	bool mild;        /* GET /health ignores the alert. */
+	bool is_saved;    /* The alert is an incident that outlasts a restart. */
 };
 
 struct alerts {
@@ -160,12 +161,16 @@ void alert_raise_text(struct runtime *self, uint64_t topic, const char *words);
 void alert_warn(struct runtime *self, uint64_t topic, const struct fault *f);
 /* The same without a line in the log, for an alert that repeats the cause of another. */
 void alert_warn_quietly(struct runtime *self, uint64_t topic, const struct fault *f);
-/* Reports something that happened once. The alert lasts until the next reload. */
+/* Reports something that happened once, as alert_raise() does with TOPIC_PAST. The alert lasts until
+ * the next reload, even across restarts. */
 void alert_incident(struct runtime *self, const struct fault *f);
 void alert_incident_text(struct runtime *self, const char *words);
+/* The same for an incident of the open connections, which a restart ends too. */
+void alert_passing_incident(struct runtime *self, const struct fault *f);
 /* Reports the result of a repeated attempt: its error, or NULL after a success. */
 void alert_update(struct runtime *self, uint64_t topic, const struct fault *f);
 void alert_clear(struct runtime *self, uint64_t topic);
+bool alert_is_raised(struct runtime *self, uint64_t topic);
 /* Ends the alerts about failed writes, because writing works again. */
 void alerts_clear_write_errors(struct runtime *self);
 /* Returns the text of the latest alert that makes GET /health fail, or NULL. */

@@ -1,6 +1,6 @@
 """Runs two procedures, follows the advice that the programs print, and checks the law.
 
-usage: pairs.py SECOND-ORDER-FIRST-CONTACT HUBS
+usage: pairs.py SECOND-ORDER-FIRST-CONTACT[-restarts] HUBS
 
 The procedures (pairs_procedures.py) concern the authority or the workshop lac. ORDER is "after" or
 "during". CONTACT is one of:
@@ -11,11 +11,15 @@ The procedures (pairs_procedures.py) concern the authority or the workshop lac. 
 The law: every remaining member publishes again, certificates verify, the servers count the truth or
 give a lower bound, and no alert stays. Each procedure must end, unless the programs refuse it
 because lac is revoked, or because the same procedure has just been completed.
+
+A case that ends with "-restarts" also checks the laws of pairs_restarts.py after each step, and
+after each consent or reload.
 """
 import re
 
 from lab import expect, failures, finish
 from pairs_procedures import PROCEDURES, STOCK, name_guardian, prepare, record_again, revoke
+from pairs_restarts import check_restart
 from pairs_world import (CASE, CONTACT, DRIVE, FIRST, ORDER, SECOND, at_risk, authority, back_up,
                          carry_drive, given, is_published, lac, leave, plug, pont, read, retry,
                          revoked, risk_unsent, run, servers, unplugged, unread, void, work)
@@ -43,6 +47,8 @@ class Procedure:
         """Tries the next step, and follows the advice. Returns True if the step is done."""
         refusal = self.refusal = self.steps[self.position]() or ''
         self.position += not refusal
+        if not refusal:
+            check_restart(authority, lac)
         follow_advice()
         return not refusal
 
@@ -68,6 +74,7 @@ def follow_advice():
             run(node, 'recover')
         if says('trac reload'):
             run(node, 'reload')
+            check_restart(node)
         if says('back up (the )?keys/? now|trac backup --keys'):
             back_up(node)
         if says('trac sync --sign'):
@@ -80,7 +87,9 @@ def follow_advice():
         if says('connect this node to the network: a USB') and CONTACT == 'usb':
             plug(node)
         if says(r'awaits: lac\. .* --consent') and lac in unplugged:
+            check_restart(node)
             run(node, 'recover', '--consent', '--yes')
+            check_restart(node)
         if says('trac evidence lists'):
             record_again()
         if says('trac indicators send there') and CONTACT == 'usb' and not reports:

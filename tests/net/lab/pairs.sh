@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Any two procedures of a network can meet, and the printed advice then repairs everything.
-# usage: pairs.sh [all | SEED | CASE...]    A case has a name such as rotate-during-restore-usb.
+# usage: pairs.sh [all | SEED | CASE...]    A case has a name such as rotate-during-restore-usb,
+# which may end with -restarts.
 # AT_ONCE: the number of simultaneous cases. HUBS: the number of hubs in each network.
 # area: lab
 # cost: waiting
@@ -9,16 +10,21 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash
 . tests/environment.bash
 
-# A seed selects every 59th of the 294 cases. The default sample has all procedures and contacts.
+# A seed selects every 59th of the 588 cases. The default sample has all procedures and contacts.
 STRIDE=59 DEFAULT_SEED=13
 PROCEDURES=(restore rotate retire revoke epoch reinstall succeed)
 
-list_cases() {
+list_pairs() {
 	for second in "${PROCEDURES[@]}"; do
 		for first in "${PROCEDURES[@]}"; do
 			printf '%s\n' "$second"-{after,during}-"$first"-{connected,absent,usb}
 		done
 	done
+}
+
+list_cases() {
+	list_pairs
+	list_pairs | sed 's/$/-restarts/'
 }
 
 # Prints the last line of a case that passes or is skipped, and the whole story of one that fails.

@@ -7,7 +7,7 @@ import time
 from lab import SEALED, WORK, need, network, sh
 
 CASE = sys.argv[1]
-SECOND, ORDER, FIRST, CONTACT = CASE.split('-')
+SECOND, ORDER, FIRST, CONTACT, *HAS_RESTARTS = CASE.split('-')
 DISK, DRIVE = f'{WORK}/disk', f'{WORK}/drive'
 
 *servers, lac, pont = network(int(sys.argv[2]), 'lac', 'pont')

@@ -28,6 +28,7 @@ for harm in rm 'truncate -s 0'; do
 	says 'may lack the last events' trac shop backup "$WORK/backup"
 	start shop
 	has_alert shop 'was deleted or truncated' || fail "$(trac shop status)"
+	exits 0 trac shop reload
 	receive shop "$serial"
 	stop shop
 
@@ -43,6 +44,7 @@ for harm in rm 'truncate -s 0'; do
 	$harm "$journal"
 	give shop "${serial}B" "Paul Morel"
 	has_alert shop 'while tracd was running' || fail "$(trac shop status)"
+	exits 0 trac shop reload
 	give shop "${serial}C" "Lea Roux"
 	crash shop
 	start shop
@@ -62,6 +64,7 @@ for harm in rm 'truncate -s 0' 'truncate -s 100'; do
 	start shop
 	has_once shop "$serial" "Marc Vidal"
 	has_once shop "${serial}B" "Zoe Lambert"
+	exits 0 trac shop reload
 	stop shop
 done
 
@@ -133,6 +136,7 @@ mkdir "$journal"
 says journal.damaged trac shop store repair --yes
 start shop
 receive shop 5CG3000001
+exits 0 trac shop reload
 stop shop
 
 say "the repair keeps the records that it can read"

@@ -1,0 +1,112 @@
+#!/usr/bin/env bash
+# A restart changes neither what a node asks of its administrator, nor what it was told. This test
+# has the states that tests/net/lab/pairs.py does not reach, and a restored authority's whole story.
+# area: runtime
+# cost: waiting sanitized
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/node/region.bash
+. tests/net/node/region.bash
+
+crash() {
+	kill -KILL "$(pid_of "$1")"
+	wait "$(pid_of "$1")" 2>/dev/null || true
+	start "$1"
+}
+attests() {
+	prints 'this file is complete as of' \
+		trac lac certificate --donor 21310555400017 -o "$(mktemp -dp "$WORK")"
+}
+doctor_reports() {
+	json_matches "any(.checks[]; (.good | not) and $2)" trac "$1" doctor --json 2>/dev/null
+}
+# add_absent_peer NAME PEER: a quarantine of that node then waits for ever, since nothing listens
+add_absent_peer() {
+	next_port
+	exits 0 trac "$1" join "$(field "$2" link_key)@127.0.0.1:$PORT"
+}
+
+make_authority
+for workshop in lac mer pont; do invite authority $workshop; done
+exits 0 trac lac record received LAC0000001 maker=HP device_type=laptop donor=21310555400017 \
+	donor_type=local_authority
+wait_for 30 "the authority attests" attests
+
+say "a restored authority names the members that it awaits, and remembers those that have answered"
+stop mer
+lose_disk authority
+wait_for 90 "the authority awaits mer" awaits mer
+doctor_reports authority '(.says | test("awaits: mer"))' || fail "trac doctor is silent"
+! attests || fail "the authority attests while it awaits a member"
+stop pont
+crash authority
+awaits mer || fail "the restart has changed the alert: $(trac authority status)"
+
+say "meanwhile it is not in quarantine, and signs its own log"
+assert_json '.quarantine == false' trac authority status --json
+receive authority AUT0000001
+wait_for 60 "lac has the authority's event" shows lac AUT0000001
+
+say "consent lasts"
+exits 0 trac authority recover --consent --yes
+has_no_alert authority || fail "the consent leaves an alert"
+crash authority
+has_no_alert authority || fail "the restart has brought the doubt back"
+wait_for 60 "the authority attests" attests
+say "a workshop that is restored now does not wait for the absent members"
+lose_disk lac
+wait_for 90 "lac leaves its quarantine" field_is lac quarantine false
+
+say "consent does not apply to the next restore"
+lose_disk authority
+wait_for 90 "the authority awaits the two" awaits 'mer, pont'
+start mer
+start pont
+wait_for 60 "their answers end the doubt" has_no_alert authority
+
+say "consent to the end of a quarantine lasts too"
+add_absent_peer mer pont
+stop authority
+lose_disk mer
+exits 0 trac mer recover --consent --yes
+crash mer
+start authority
+wait_for 90 "one answer ends the quarantine" field_is mer quarantine false
+
+say "a quarantine has an alert, even if its cause was found before the last start"
+add_absent_peer pont mer
+stop pont
+cp -a "$WORK/pont" "$WORK/pont.image"
+cp -a "$WORK/pont.fence" "$WORK/pont.image.fence"
+start pont
+receive pont PONT000001
+wait_for 60 "pont publishes" shows authority PONT000001
+stop pont
+rm -r "$WORK/pont" "$WORK/pont.fence"
+mv "$WORK/pont.image" "$WORK/pont"
+mv "$WORK/pont.image.fence" "$WORK/pont.fence"
+start pont
+wait_for 60 "pont finds that it is an old copy" field_is pont quarantine true
+wait_for 60 "its event returns" shows pont PONT000001
+restart pont
+doctor_reports pont '(.todo // "" | test("recover"))' || fail "no step: $(trac pont doctor)"
+
+say "an incident lasts until a reload, and no longer"
+stop lac
+rm "$WORK"/lac/bench/private.db*
+start lac
+wait_for 30 "lac reports the loss" alerts_match lac 'any(test("was missing"))'
+crash lac
+alerts_match lac 'any(test("was missing"))' || fail "the restart has cleared an incident"
+exits 0 trac lac reload
+restart lac
+alerts_match lac 'all(test("was missing") | not)' || fail "the restart has brought it back"
+
+say "a damaged list of incidents does not prevent the start"
+stop lac
+head -c 300 "$WORK/lac/tracd.conf" >"$WORK/lac/last-incidents"
+start lac
+check_places lac
+check_all
