@@ -212,8 +212,9 @@ static int check_hubs(struct server *self, struct fault *f)
 			later(replication_last_connected_ms(self->replication, hub[i]->link_key),
 			      record_last_cosigned_ms(self->record, hub[i]));
 		const size_t used = strlen(gone);
-
-		if (now_ms - later(heard_ms, hub[i]->admitted_ms) > AWAY_DAYS * DAY_MS)
+		/* Beside a hub, the authority may be off for longer. */
+		const bool is_needed = i == 0 || hub[i]->role == TRAC__ROLE__HUB;
+		if (is_needed && now_ms - later(heard_ms, hub[i]->admitted_ms) > AWAY_DAYS * DAY_MS)
 			snprintf(gone + used, sizeof gone - used, "%s%s", used ? ", " : "",
 				 hub[i]->name);
 	}

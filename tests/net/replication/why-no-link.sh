@@ -65,7 +65,7 @@ wait_for 20 "lone's operator is told" says lone "tracd.conf lists no other node"
 code_is alpha health 200 || fail "/health: $(curl -s "$(url alpha)/health")"
 code_is alpha ready 503 || fail "/ready: $(curl -s "$(url alpha)/ready")"
 start metz
-wait_for 60 "alpha is linked" field_is alpha links 1
+wait_for 60 "alpha is linked" field_is alpha links 2
 wait_for 60 "nothing waits" field_is alpha unpublished 0
 saved alpha
 
@@ -92,7 +92,7 @@ if late_clock; then
 	start authority
 	start metz
 	start alpha
-	wait_for 60 "alpha is linked" field_is alpha links 1
+	wait_for 60 "alpha is linked" field_is alpha links 2
 	silent alpha "$gone" || fail "the alert stays"
 fi
 check_all
