@@ -22,7 +22,8 @@ static int64_t excess(int64_t a, int64_t b)
 
 struct sum {
 	char place[4];
-	unsigned key; /* separates several sums of one place */
+	char larger[4]; /* of a secret count: the territory that contains its place */
+	unsigned key;   /* separates several sums of one place */
 	int64_t given, of[HOUSEHOLD_NUMBERS];
 };
 
@@ -194,7 +195,7 @@ struct entry {
 	/* A late group has the same hand-overs as some late rows, but no département. */
 	enum { FIRST_COUNT, LATE_GROUP, LATE_ROW } kind;
 	unsigned grouped;          /* since when a late group includes these hand-overs */
-	unsigned batch;            /* the same for all that one count of a month includes */
+	unsigned batch;            /* identifies the first count or late group that includes it */
 	char territory[LEVELS][4]; /* "" if it is in none */
 	bool is_secret[LEVELS];    /* the first count of its month or quarter */
 	bool was_exact[LEVELS];    /* at the previous monthly count */
@@ -279,10 +280,10 @@ static void load_month(struct replay *p, const struct households *kept,
 	}
 	for (unsigned i = first_late; i < p->count; i++)
 		p->entry[i].grouped = find_group(&p->entry[i], &p->entry[start], p->count - start);
-	for (unsigned i = start; i < p->count; i++)
-		p->entry[i].batch = find_batch(&p->entry[i], &p->entry[start], p->count - start)
-					    * 12
-				    + month % 12;
+	for (unsigned i = start; i < p->count; i++) {
+		const unsigned batch = find_batch(&p->entry[i], &p->entry[start], p->count - start);
+		p->entry[i].batch = batch * 12 + month % 12;
+	}
 }
 
 static void mark_secret(void *replay, const struct household_told *t)
@@ -397,17 +398,6 @@ static void add_derived_counts(struct replay *p, enum level level, enum level la
 	free(parts.at);
 }
 
-/* Whether two different territories of a level are parts of the same larger one. */
-static bool are_neighbours(const char *a, const char *b, enum level level)
-{
-	char region_a[4], region_b[4];
-	if (!strcmp(a, b) || level != DEPARTMENT)
-		return strcmp(a, b) != 0;
-	household_region(a, region_a);
-	household_region(b, region_b);
-	return !strcmp(region_a, region_b);
-}
-
 /*
  * A reader can subtract a remainder from the count of the larger territory, and so bound the secret
  * counts of its neighbours. Returns the margin that a remainder must leave for such a count. With
@@ -419,14 +409,16 @@ static int64_t margin_for(const struct sum *secret, unsigned number, unsigned th
 	return missing > 0 ? missing : secret->given - secret->of[number] == 1;
 }
 
+/* The neighbours of a territory are the other parts of the larger one. */
 static int64_t largest_margin(const struct replay *p, enum level level, const char *territory,
-			      unsigned number)
+			      const char *larger, unsigned number)
 {
 	const struct sums *secrets = &p->secrets[level];
 	int64_t margin = 0;
 	for (const struct sum *s = secrets->at; s < secrets->at + secrets->count; s++) {
 		const int64_t needed = margin_for(s, number, p->threshold);
-		if (needed > margin && are_neighbours(s->place, territory, level))
+		if (needed > margin && !strcmp(s->larger, larger)
+		    && strcmp(s->place, territory) != 0)
 			margin = needed;
 	}
 	return margin;
@@ -446,7 +438,7 @@ static void fix_remainder(struct replay *p, enum level level, const struct sum *
 		/* A département may have nearly all hand-overs of its region. */
 		int64_t margin = 0;
 		for (enum level at = REGION; at <= level; at++)
-			margin += largest_margin(p, at, territory[at], k);
+			margin += largest_margin(p, at, territory[at], territory[at - 1], k);
 		bound = least(bound, excess(all->of[k], margin));
 		t.of[k] = (uint32_t)(bound / p->step * p->step);
 	}
@@ -471,7 +463,11 @@ static void fix_remainders(struct replay *p, enum level level)
 		if (!is_left_out(p, e, level))
 			continue;
 		add_row(find_sum(&remainders, e->territory[level], 0), &e->row, 1);
-		add_row(find_sum(&p->secrets[level], e->territory[level], period), &e->row, 1);
+		if (level == NETWORK)
+			continue;
+		struct sum *secret = find_sum(&p->secrets[level], e->territory[level], period);
+		memcpy(secret->larger, e->territory[level - 1], sizeof secret->larger);
+		add_row(secret, &e->row, 1);
 	}
 	for (unsigned i = 0; i < remainders.count; i++)
 		fix_remainder(p, level, &remainders.at[i]);

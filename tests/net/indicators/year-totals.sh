@@ -77,8 +77,8 @@ publishes() {
 		number=("${number[@]:1}")
 	done
 	assert_json ".since_2023.given == $2" visit "${site[$1]}/figures.json"
-	assert_json "$(reported low_income $2)" trac "$1" report --year "$year" --json --pdf "$WORK/all.pdf"
-	assert_json "$(reported low_income_residents $4)" \
+	assert_json "$(reported low_income "$2")" trac "$1" report --year "$year" --json --pdf "$WORK/all.pdf"
+	assert_json "$(reported low_income_residents "$4")" \
 		trac "$1" report --year "$year" --department 56 --json --pdf "$WORK/56.pdf"
 	rm "$WORK/all.pdf" "$WORK/56.pdf"
 }
