@@ -188,19 +188,7 @@ int own_counters_add_retained(struct indicators *self, int first_month, int last
 /* Finds the first month with such totals, or UINT_MAX. */
 int own_counters_first_retained(struct indicators *self, unsigned *month, struct fault *f);
 
-/* --- reentry.c --- */
-
-/* If the event at that position is a re-entry, finds the earliest hand-over of these months that it
- * replaces and whose row is missing. */
-bool reentry_find_lost(struct indicators *self, struct txn *t, struct position at,
-		       unsigned first_month, unsigned last_month, struct position *lost);
-/* Returns true if that hand-over is valid, and its row lacks the household's situation. */
-bool reentry_is_blank(struct indicators *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE]);
-
 /* --- reports.c --- */
-
-/* Compares two of this node's entries by the order in which they were recorded. */
-bool reports_is_before(const struct indicators *self, struct position a, struct position b);
 
 /* Counts the current month of those steps again, because entries may move. */
 void hand_overs_restart(struct indicators *self);
