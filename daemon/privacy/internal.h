@@ -30,10 +30,6 @@ struct privacy {
 		bool waits; /* The log of this node has not come back yet. */
 		struct job retry;
 	} replay;
-	struct {
-		bool is_read;       /* The private database was asked what a restore has lost. */
-		struct fault alert; /* The code is 0 unless this process has raised the alert. */
-	} losses;
 };
 
 struct renamed_link;

@@ -14,7 +14,6 @@
 #include "proto/wire/unpack.h"
 #include "store/home/saved.h"
 #include "store/private/contents.h"
-#include "store/private/facts.h"
 #include "store/upkeep/backup_judge.h"
 #include "store/upkeep/lost_recipients.h"
 
@@ -80,16 +79,9 @@ void privacy_destroy(struct privacy *self)
 
 /* Compares the events that came back from peers after a restore with the private database. */
 
-/* The kinds of data that events can lack, and the facts that count those events. */
-enum loss { LOSS_RECIPIENT, LOSS_NAME, LOSS_TEXT, LOSSES };
-static const char *const loss_fact[LOSSES] = {
-	FACT_RESTORE_LOST "recipients",
-	FACT_RESTORE_LOST "names",
-	FACT_RESTORE_LOST "texts",
-};
-
+/* Numbers of events. */
 struct losses {
-	int64_t events[LOSSES];
+	unsigned long long recipients, names, texts;
 };
 
 struct missing {
@@ -144,11 +136,11 @@ static int count_entry(struct private_db *db, struct span entry, struct losses *
 	if (!e)
 		return 0;
 	int rc = check_codes(db, &e->base, &missing, f);
-	out->events[LOSS_NAME] += missing.name;
-	out->events[LOSS_TEXT] += missing.text;
+	out->names += missing.name;
+	out->texts += missing.text;
 	if (rc == 0 && (e->has_kept || recipient_is_told(e)) && e->id.len == EVENT_ID_SIZE) {
 		rc = contents_have_recipient(db, e->id.data, f);
-		out->events[LOSS_RECIPIENT] += rc == 0;
+		out->recipients += rc == 0;
 	}
 	unpack_free(e);
 	return rc < 0 ? -1 : 0;
@@ -181,16 +173,7 @@ static int count_losses(struct privacy *self, struct private_db *db, struct loss
 	return rc;
 }
 
-static int save_losses(struct private_db *db, const struct losses *lost, struct fault *f)
-{
-	int rc = 0;
-	for (unsigned i = 0; rc == 0 && i < LOSSES; i++)
-		rc = fact_note_number(db, loss_fact[i], lost->events[i], f);
-	return rc;
-}
-
-/* Returns true if it has counted and saved the losses of a restore. */
-static bool count_after_restore(struct privacy *self)
+void privacy_report_restore_losses(struct privacy *self)
 {
 	char marker[sizeof self->settings->home + sizeof "/" RESTORED_UNCOUNTED];
 	struct losses lost = { 0 };
@@ -203,63 +186,24 @@ static bool count_after_restore(struct privacy *self)
 	if (fd >= 0)
 		close(fd);
 	if (!ledger_is_complete(self->ledger) || access(marker, F_OK) < 0)
-		return false;
+		return;
 	/* after a failure, the marker stays for the next attempt */
 	struct private_db *db = private_open(self->settings->home, PRIVATE_DAEMON, &f);
 	int rc = db ? private_begin_read(db, &f) : -1;
 	if (rc == 0)
 		rc = private_end(db, count_losses(self, db, &lost, &f), &f);
 	if (rc == 0)
-		rc = save_losses(db, &lost, &f);
-	if (rc == 0)
 		rc = lost_recipients_set_start(db, self->own->number, self->own->size, &f);
 	private_close(db);
-	return rc == 0 && unlink(marker) == 0;
-}
-
-static int raise_alert(struct privacy *self, struct fault *f)
-{
-	struct private_db *db = privatedb_read(self->privatedb, f);
-	int64_t n[LOSSES];
-	for (unsigned i = 0; i < LOSSES; i++) {
-		if (!db || fact_get_number(db, loss_fact[i], &n[i], f) < 0)
-			return -1;
-	}
-	if (!n[LOSS_RECIPIENT] && !n[LOSS_NAME] && !n[LOSS_TEXT])
-		return 0;
+	if (rc < 0 || unlink(marker) < 0 || lost.recipients + lost.names + lost.texts == 0)
+		return;
 	fault_set(
-		&self->losses.alert, FAULT_ABSENT,
+		&f, FAULT_ABSENT,
 		"this node was restored without some private data. Events are missing their "
-		"recipient or household details (%lld), a person's name (%lld) or other typed text "
-		"(%lld), and also their notes and attachments. If a newer backup exists, stop "
+		"recipient or household details (%llu), a person's name (%llu) or other typed text "
+		"(%llu), and also their notes and attachments. If a newer backup exists, stop "
 		"tracd and run trac restore --private DIR. Otherwise, complete the hand-overs that "
 		"trac stock --step incomplete lists",
-		(long long)n[LOSS_RECIPIENT], (long long)n[LOSS_NAME], (long long)n[LOSS_TEXT]);
-	alert_incident(self->runtime, &self->losses.alert);
-	return 0;
-}
-
-static bool is_dismissed(const struct privacy *self)
-{
-	const struct alerts *all = runtime_alerts(self->runtime);
-	for (unsigned i = 0; i < all->count; i++) {
-		if (!strcmp(all->item[i].fault.text, self->losses.alert.text))
-			return false;
-	}
-	return self->losses.alert.code != FAULT_NONE;
-}
-
-/* The losses are stored until a reload has dismissed their alert, so a restart raises it again. */
-void privacy_report_restore_losses(struct privacy *self)
-{
-	struct fault f; /* The next call tries again. */
-	if (count_after_restore(self) || !self->losses.is_read)
-		self->losses.is_read = raise_alert(self, &f) == 0;
-	if (!is_dismissed(self))
-		return;
-	privatedb_settle(self->privatedb);
-	struct private_db *db = privatedb_write(self->privatedb, &f);
-	const int rc = db ? save_losses(db, &(struct losses){ 0 }, &f) : -1;
-	if (privatedb_commit(self->privatedb, rc, &f) == 0)
-		self->losses.alert.code = FAULT_NONE;
+		lost.recipients, lost.names, lost.texts);
+	alert_incident(self->runtime, &f);
 }

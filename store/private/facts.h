@@ -21,8 +21,6 @@
 #define FACT_LISTING "listing "
 /* Followed by a member's name: a time on the last day on which it was connected to this server. */
 #define FACT_CONNECTED "connected "
-/* Followed by a kind of data: the number of events that lack it since a restore. */
-#define FACT_RESTORE_LOST "restore-lost "
 /* The address of the public pages that tracd has learned from the listings of the hubs. */
 #define FACT_PUBLIC_URL "public-url"
 /* The same, among the hubs that serve the pages of receipts. */
