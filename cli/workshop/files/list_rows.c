@@ -338,14 +338,23 @@ static bool has_other_identifier(const struct list *l, const struct column *exce
 	return false;
 }
 
-/* An unusable serial number or IMEI is left out if the row has a usable one. Two serial numbers in
- * one cell are two devices, so that row still waits. */
+/* `value` is NULL if the cell was refused. Two serial numbers in one cell are two devices. */
+static bool is_unusable(const struct column *c, const char *text, const char *value)
+{
+	const int kind = word_value(&trac__identifier_kind__descriptor, c->is.field);
+	if (kind == TRAC__IDENTIFIER_KIND__MAC || kind == TRAC__IDENTIFIER_KIND__UUID)
+		return !value || ident_form_refusal((Trac__IdentifierKind)kind, text)
+		       || ident_of((Trac__IdentifierKind)kind, text, "").junk;
+	return is_serial_or_imei(c) && !cell_identifies(c, text)
+	       && (c->holds != HOLDS_SERIAL || (!value && !ident_is_several(text)));
+}
+
+/* An unusable identifier is left out if the row has a usable serial number or IMEI. */
 static const char *leave_out_identifier(const struct list *l, struct column *c, const char *text,
 					const char *value)
 {
-	if (!*text || (value && c->holds == HOLDS_SERIAL) || !is_serial_or_imei(c)
-	    || cell_is_unknown(text) || cell_identifies(c, text)
-	    || (c->holds == HOLDS_SERIAL && ident_is_several(text)) || !has_other_identifier(l, c))
+	if (!*text || c->passed || cell_is_unknown(text) || !is_unusable(c, text, value)
+	    || !has_other_identifier(l, c))
 		return value;
 	list_leave_out(l, c, text);
 	return "";

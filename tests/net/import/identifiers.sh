@@ -25,6 +25,12 @@ refused 65 Cyrillic trac alpha review --accept 2 "serial=$cyrillic"
 exits 0 trac alpha review --accept 2 serial=5CG8TSTID2
 shows alpha 5CG8TSTID2 received || fail "the corrected row is not recorded"
 
+say "a row with a good serial number is recorded without its unusable MAC address or UUID"
+printf '%s\n' 'Serial;MAC;UUID;Make' '5CG8TSTMA1;9C:B6:D0:00:0B:11;;HP' \
+	'5CG8TSTMA2;15659000000907;;HP' '5CG8TSTMA3;1,5659E+13;4C4C;HP' >"$WORK/mac.csv"
+assert_json '.recorded == 3' trac alpha import --json --map "$WORK/map" "$WORK/mac.csv"
+shows alpha 9C:B6:D0:00:0B:11 received || fail "the good MAC address is left out"
+
 say "the same text is refused when it is typed"
 refused 65 phrase trac alpha record stocked 'serial=étiquette arrachée' place=shop
 says Cyrillic trac alpha scan <<<"$cyrillic"
