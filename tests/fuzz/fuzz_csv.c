@@ -25,7 +25,7 @@ static void read_rows(struct list *l, struct fault *f)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	static const struct map nothing;
+	static const struct map nothing = { .accepts_any_table = true };
 	static struct list l;
 	struct fault f = { .code = FAULT_NONE };
 	char path[] = "/tmp/trac-fuzz-XXXXXX";

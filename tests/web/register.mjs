@@ -1,5 +1,5 @@
 // A new workshop brings its spreadsheet: it answers once, sees the outcome, and corrects a price.
-// In another sheet, it takes a tick back and uses a row again.
+// In another sheet, it takes a tick back and uses a row again. A third has only unknown words.
 import { execFileSync } from "node:child_process"
 import { writeFileSync } from "node:fs"
 import { check, person } from "./lib.mjs"
@@ -77,4 +77,37 @@ await row(/effacement 5CG8304DDD/)
 await p.look("register-returned")
 await record()
 check(data("5CG8304DDD") !== "erased" && data("5CG8305EEE") !== "erased", "a wipe still counts")
+
+const chooseExport = (day, result) => upload(`eqt_genre;eqt_no;dt_in;dt_eff;eqt_res
+Ordi portable;5CG8307GGG;15/01/2024;${day};${result}
+Ordi portable;5CG8308HHH;15/01/2024;;
+Fixe;5CG8309JJJ;15/01/2024;;
+`)
+const proceed = () => page.getByRole("button", { name: "Continuer" }).click()
+await p.go("/import")
+await chooseExport("19/11/2024", "Échec")
+check(await page.getByLabel("Quelle colonne identifie").inputValue() === "eqt_no", "no column is proposed")
+await p.look("register-identifier")
+await proceed()
+await page.getByLabel("Cette colonne contient-elle").selectOption("serial")
+await proceed()
+for (const [title, field] of [["eqt_genre", "device_type"], ["dt_in", "date"], ["dt_eff", "wiped_on"],
+	["eqt_res", "wipe_result"]])
+	await page.getByLabel(title, { exact: true }).selectOption(field)
+await page.getByRole("button", { name: "Appliquer" }).click()
+await proceed()
+await page.getByLabel("De quel type d'appareil").selectOption("laptop")
+await page.getByLabel("De quel type est ce donateur").selectOption("company")
+await p.look("register-types")
+await proceed()
+await record()
+check(trac("show", "5CG8308HHH").devices[0].type === "laptop", "the type is not recorded")
+
+await p.go("/import")
+await chooseExport("19/01/2024", "OK")
+await page.getByLabel(/5CG8307GGG a échoué/).selectOption("real")
+await p.look("register-failure")
+await proceed()
+await record()
+check(data("5CG8307GGG") !== "erased", "an older copy hides the failure")
 await p.close()

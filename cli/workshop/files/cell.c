@@ -285,8 +285,7 @@ static bool is_type(const char *text)
 	return word_value(&trac__device_type__descriptor, cell_word("device_type", text)) > 0;
 }
 
-/* A row may also be of a disk that came without a computer. */
-static bool is_disk_type(const char *text)
+bool cell_is_disk_type(const char *text)
 {
 	return word_value(&trac__medium_type__descriptor, text) > 0
 	       || word_value(&trac__component__descriptor, text) == TRAC__COMPONENT__DISK;
@@ -323,7 +322,7 @@ bool cell_is_accepted(const struct column *c, const char *value)
 	struct fault ignored;
 	char text[VALUE_TEXT_SIZE];
 	uint64_t n;
-	if (!*value || (!strcmp(field, "device_type") && is_disk_type(value)))
+	if (!*value || (!strcmp(field, "device_type") && cell_is_disk_type(value)))
 		return true;
 	/* A draft leaves the form of texts and the bounds of numbers to the check of its event. */
 	const int is_unchanged = value_text(field, field, value, text, &ignored);
@@ -422,7 +421,7 @@ void cell_see(struct column *c, const char *text, unsigned line)
 	if (c->is.how == HOW_LOOSE)
 		c->types += is_type(text);
 	if (c->is.how == HOW_LABEL && !c->types)
-		c->types = is_type(text) || is_disk_type(text);
+		c->types = is_type(text) || cell_is_disk_type(text);
 	unsigned long n;
 	const char *unit = c->is.how == HOW_GIB ? parse_memory(text, &n) : NULL;
 	if (unit && !*unit) {

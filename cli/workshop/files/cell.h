@@ -20,6 +20,8 @@ bool cell_is_error(const char *text);
 bool cell_is_unknown(const char *text);
 /* True if the text stands for the cell above it: "idem", or a ditto mark. */
 bool cell_is_ditto(const char *text);
+/* Returns true for the type of a disk that came without a computer. */
+bool cell_is_disk_type(const char *text);
 /* The rule for the field in that kind of event; NULL if the kind has no such field. */
 const struct field_rule *cell_rule(const struct kind *k, const char *field);
 /* For a field that an arrival can do without, returns a kind of event that has it; else NULL. */

@@ -38,6 +38,27 @@ static const char *cut_time(const char *text, char room[CELL_VALUE_SIZE])
 	return room;
 }
 
+size_t cell_find_initials(const char *text)
+{
+	static const char signs[] = " .,-/()";
+	size_t size = strspn(text, "0123456789/.-"), count = 0;
+	char letters[4] = "";
+	while (size && strchr(signs, text[size - 1]))
+		size--;
+	if (size < strlen("1/1/26") || size > strlen("2026/10/03"))
+		return 0;
+	for (const char *at = text + size; *(at += strspn(at, signs)); at++) {
+		if (*at < 'A' || *at > 'Z' || count == sizeof letters - 1)
+			return 0;
+		letters[count++] = *at;
+	}
+	/* « KO » and « HS » are results. */
+	if (count < 2 || cell_result(letters) != letters
+	    || cell_answer("is_initials", letters) == ANSWER_NO)
+		return 0;
+	return size;
+}
+
 const char *cell_date(const struct column *c, const char *text, char room[CELL_VALUE_SIZE],
 		      struct fault *f)
 {
@@ -52,6 +73,11 @@ const char *cell_date(const struct column *c, const char *text, char room[CELL_V
 	if (sscanf(text, "%*3[A-Za-z] %3[A-Za-z] %2[0-9] %*8[0-9:] %4[0-9]", month, day, year) == 3) {
 		snprintf(room, CELL_VALUE_SIZE, "%s %s %s", day, month, year);
 		text = room;
+	}
+	const size_t date_size = c->optional_in ? 0 : cell_find_initials(text);
+	if (date_size) {
+		text = memmove(room, text, date_size);
+		room[date_size] = '\0';
 	}
 	if (strcmp(c->is.field, "date") != 0)
 		text = cut_time(text, room);

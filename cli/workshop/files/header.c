@@ -152,7 +152,7 @@ static int header_look(struct csv *c, char separator, const struct map *map, str
 	return rc;
 }
 
-static const char separators[] = ",;\t";
+static const char separators[] = HEADER_SEPARATORS;
 
 int header_find(struct csv *c, char separator, const struct map *map, struct header *out,
 		struct fault *f)

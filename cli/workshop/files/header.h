@@ -6,11 +6,14 @@
 
 /* Letterheads and remarks above a table take a few rows. */
 #define HEADER_ROWS 30
+#define HEADER_SEPARATORS ",;\t"
 
 struct header {
 	char separator;
 	unsigned first, line;    /* of the row with the titles, or the upper and lower of two */
 	unsigned known;          /* titles that mean something; 0: no header */
+	bool is_guessed;         /* No title gives a field, but the rows form a table. */
+	bool is_missing;         /* That table has no titles, so its columns are numbered. */
 	unsigned cells;
 	char *title[CSV_COLUMNS_MAX];   /* owned; "": none */
 };
@@ -19,6 +22,8 @@ struct header {
  * Titles in two rows, groups above and names below, are joined. */
 int header_find(struct csv *c, char separator, const struct map *map, struct header *out,
 		struct fault *f);
+/* Replaces `out` with the first row of a table, if the text is one. */
+int header_guess(struct csv *c, char separator, struct header *out, struct fault *f);
 /* Says why there is no header: -1. */
 int header_refuse(struct csv *c, char separator, struct fault *f);
 /* Takes the current row for titles. */

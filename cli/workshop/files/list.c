@@ -26,6 +26,12 @@ const struct column *list_column(const struct list *l, const char *field)
 	return NULL;
 }
 
+bool list_overlaps(const struct list *l, const struct column *a, const struct column *b)
+{
+	const size_t at = (size_t)(b - l->column);
+	return a->filled_with[at / 64] >> at % 64 & 1;
+}
+
 const char *list_name(const struct list *l, const char *field)
 {
 	for (unsigned i = 0; l->is_renamed && i < l->columns; i++) {
@@ -263,12 +269,26 @@ static int take_header(struct list *l, struct header *h, struct fault *f)
 
 /* --- the sheets of a workbook --- */
 
+static bool names_field(const struct header *h, const struct map *map)
+{
+	struct meaning is;
+	for (unsigned i = 0; i < h->cells; i++) {
+		if (*h->title[i] && header_title(h, map, i, &is) && *is.field && is.how != HOW_DISK)
+			return true;
+	}
+	return false;
+}
+
 int list_find_header(struct list *l, struct header *h, struct fault *f)
 {
+	const char separator = l->source.workbook ? ',' : 0;
 	csv_close(&l->csv);
-	if (csv_open(&l->csv, l->source.in, ',', f) < 0)
+	if (csv_open(&l->csv, l->source.in, ',', f) < 0
+	    || header_find(&l->csv, separator, l->map, h, f) < 0)
 		return -1;
-	return header_find(&l->csv, l->source.workbook ? ',' : 0, l->map, h, f);
+	if (!l->map->accepts_any_table || names_field(h, l->map))
+		return 0;
+	return header_guess(&l->csv, separator, h, f);
 }
 
 static int sheet_named(const struct source *s, const char *name, struct fault *f)
@@ -335,11 +355,13 @@ int list_open(struct list *l, const char *path, const char *sheet, const struct 
 	struct header *first = l->tabs > 1 ? l->tab->titles : &h;
 	l->separator = first->separator;
 	l->first = first->first;
-	if (rc == 0 && first->known)
+	l->lacks_titles = first->is_missing;
+	const bool is_guessed = first->is_guessed;
+	if (rc == 0 && (first->known || is_guessed))
 		rc = take_header(l, first, f);
 	header_clear(&h);
 	/* of identifiers alone, a row may be refused with the separator that was tried */
-	l->is_untitled = !has_field(l) && (rc == 0 || f->code == FAULT_INPUT);
+	l->is_untitled = !is_guessed && !has_field(l) && (rc == 0 || f->code == FAULT_INPUT);
 	if (rc < 0 || !l->is_untitled)
 		return rc;
 	return header_refuse(&l->csv, l->source.workbook ? ',' : 0, f);

@@ -60,6 +60,7 @@ struct column {
 	unsigned rows;             /* of the tables that have the column */
 	uint64_t tables;           /* a bit for each of these tables */
 	unsigned filled;
+	uint64_t filled_with[CSV_COLUMNS_MAX / 64];   /* the bits of list_overlaps() */
 	unsigned types;            /* of a loose column, the cells that only say a kind of device */
 	bool has_cents, has_whole; /* amounts: 12,50 and 15 */
 	unsigned digits_only;      /* serials of digits alone, which may have lost zeros in front */
@@ -93,6 +94,7 @@ struct list_subject {
 
 struct map {                       /* what a person said of the list; see map.h */
 	const struct list_subject *subject;
+	bool accepts_any_table;      /* A table is opened even if none of its titles is known. */
 	struct fields values;        /* the meanings of cells, with names such as "status:Parti" */
 	struct fields settings;      /* answers that are no fields of events, such as "undated" */
 	struct fields column;      /* title and field, "-": pass over */
@@ -119,6 +121,7 @@ struct list {
 	struct source source;
 	struct csv csv;
 	bool is_untitled;          /* refused: no title is known. It may be identifiers alone */
+	bool lacks_titles;         /* The table has no titles, so its columns are numbered. */
 	bool is_report;            /* refused: it is a list of wipes; see list_read_report() */
 	bool is_read;              /* a first reading has seen all cells */
 	char separator;
@@ -183,6 +186,8 @@ int list_check_serials(const struct list *l, struct fault *f);
 /* The value that all rows have, or NULL; the column of a field, or NULL. */
 const char *list_fixed(const struct list *l, const char *field);
 const struct column *list_column(const struct list *l, const char *field);
+/* Returns true if the first reading has seen a row that fills both columns. */
+bool list_overlaps(const struct list *l, const struct column *a, const struct column *b);
 /* The name of a field in the ids of events: the title itself in a list of a program, "Serial",
  * because the first release made its ids of the titles as they stood. */
 const char *list_name(const struct list *l, const char *field);

@@ -391,7 +391,8 @@ static int take_cell(struct list *l, unsigned i, struct fields *out, struct faul
 		value = leave_out_unread(l, c, text, value);
 	/* the first reading does not know the order of day and month yet */
 	if (value && (!l->is_read || c->holds == HOLDS_DATE) && !failed)
-		keep_sample(c, *value && strcmp(c->is.field, "status") != 0 ? value : text);
+		keep_sample(c, *value && strcmp(c->is.field, "status") != 0
+			       && strcmp(c->is.field, "wipe_result") != 0 ? value : text);
 	if (!value || c->passed)
 		return value ? 0 : -1;
 	return *value && out ? fields_add(out, c->is.field, value, f) : 0;
@@ -419,10 +420,23 @@ static int take_owner(const struct list *l, struct fields *out, struct fault *f)
 	return fields_add(out, "scope", room, f);
 }
 
+static void note_filled_columns(struct list *l)
+{
+	uint64_t filled[CSV_COLUMNS_MAX / 64] = { 0 };
+	for (unsigned i = 0; i < l->columns; i++)
+		filled[i / 64] |= (uint64_t)!is_blank(list_text(l, i)) << i % 64;
+	for (unsigned i = 0; i < l->columns; i++) {
+		for (unsigned k = 0; filled[i / 64] >> i % 64 & 1 && 64 * k < l->columns; k++)
+			l->column[i].filled_with[k] |= filled[k];
+	}
+}
+
 /* Takes all cells, also of a row that is refused: a person may mend the rest. */
 static int take_row(struct list *l, struct fields *out, struct fault *f)
 {
 	struct fault why = { .code = FAULT_NONE };
+	if (!l->is_read)
+		note_filled_columns(l);
 	if (check_width(l, f) < 0 || check_swallowed(l, f) < 0)
 		return -1;
 	int rc = check_merged(l, f);

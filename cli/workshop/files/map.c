@@ -37,7 +37,7 @@ static bool is_setting(const char *name)
 	static const char *const names[] = {
 		MAP_SHEET, MAP_DATE_ORDER, MAP_UNDATED, MAP_WIPE_DATE, MAP_STRUCK, MAP_SIRET,
 		MAP_DONOR_NAME, MAP_DATA, MAP_TAG_NAMES, MAP_AGAIN, MAP_CHANGE_DONOR, MAP_REOPEN,
-		MAP_HIDDEN, MAP_STOCK_EXIT,
+		MAP_HIDDEN, MAP_STOCK_EXIT, MAP_IDENTIFIER,
 	};
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		if (!strcmp(name, names[i]))

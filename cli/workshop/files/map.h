@@ -13,6 +13,7 @@
 
 /* The names of the settings. doc/spec/import.md describes their values. */
 #define MAP_SHEET "sheet"
+#define MAP_IDENTIFIER "identifier"
 #define MAP_DATE_ORDER "date_order"
 #define MAP_UNDATED "undated"
 #define MAP_WIPE_DATE "wipe_date"

@@ -27,6 +27,18 @@ static bool has_identifier(const struct header *h, const struct map *map)
 	return false;
 }
 
+/* Returns true if the kind of the events is stated, and may need no device. */
+static bool states_other_kind(const struct header *h, const struct map *map)
+{
+	const char *name = fields_value(&map->fixed, "kind");
+	const struct kind *k = name ? kind_by_name(name) : NULL;
+	for (unsigned i = 0; !k && i < h->cells; i++) {
+		if (!strcmp(h->title[i], "kind"))
+			return true;
+	}
+	return k && !k->needs_device;
+}
+
 /* Beside a list of devices, a sheet without identifiers is a summary, or fills a menu. */
 static void drop_summaries(struct list *l, const bool is_list[SHEETS_MAX])
 {
@@ -47,6 +59,7 @@ int tabs_find(struct list *l, struct fault *f)
 {
 	struct source *s = &l->source;
 	bool is_list[SHEETS_MAX] = { false }, has_devices = false;
+	bool is_titled[SHEETS_MAX] = { false }, has_other_kind = false;
 	for (unsigned i = 0; i < s->sheets; i++) {
 		struct tab *t = &l->tab[l->tabs];
 		if (s->sheet[i].hidden)
@@ -60,13 +73,15 @@ int tabs_find(struct list *l, struct fault *f)
 		const bool is_report = tabs_is_report(s);
 		is_list[l->tabs - 1] = is_report || has_identifier(t->titles, l->map);
 		has_devices |= is_list[l->tabs - 1];
-		if (!t->titles->known && !is_report) {
+		is_titled[l->tabs - 1] = !t->titles->is_guessed;
+		has_other_kind |= t->titles->known && states_other_kind(t->titles, l->map);
+		if (!t->titles->known && !t->titles->is_guessed && !is_report) {
 			header_clear(t->titles);
 			free(l->tab[--l->tabs].titles);
 		}
 	}
-	if (has_devices && !l->map->subject)
-		drop_summaries(l, is_list);
+	if ((has_devices || has_other_kind) && !l->map->subject)
+		drop_summaries(l, has_devices ? is_list : is_titled);
 	return 0;
 }
 

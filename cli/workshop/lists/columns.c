@@ -17,7 +17,6 @@
 #define STEP_DATES " wiped_on refurbished_on" EXIT_DATES
 #define ASK_RESULTS N_("This column may state the results of the wipes. What does it contain?")
 #define ASK_STEP N_("This column may state a wipe or an exit. What does it contain?")
-#define ASK_RIVAL N_("Another column seems to have the same meaning. What does this one contain?")
 /* A list that exceeds the limit of a register is judged by this many rows. */
 #define SAMPLE_ROWS 2000
 /* A column is searched for dates until it has had this many other cells, and no date. */
@@ -362,13 +361,24 @@ static uint64_t score(const struct survey *s, const struct contents *c)
 	       + (is_vague ? 0 : 1 + !!c->cells);
 }
 
+static bool overlaps(const struct survey *s, const struct contents *a, const struct contents *b)
+{
+	return list_overlaps(s->list, column_of(s, a), column_of(s, b));
+}
+
+/* Two mapped columns of a table share their field if no row fills both. */
+static bool competes(const struct survey *s, const struct contents *a, const struct contents *b)
+{
+	return column_of(s, a)->tables & column_of(s, b)->tables
+	       && !(a->is_mapped && b->is_mapped && !overlaps(s, a, b));
+}
+
 /* Returns the column of its tables that suits its field best, which may be itself. */
 static const struct contents *find_best(const struct survey *s, const struct contents *c)
 {
 	const struct contents *best = c;
 	for (const struct contents *other = s->of; c->field && other < s->end; other++) {
-		if (other->field && !strcmp(other->field, c->field)
-		    && column_of(s, other)->tables & column_of(s, c)->tables
+		if (other->field && !strcmp(other->field, c->field) && competes(s, c, other)
 		    && score(s, other) + (other < best) > score(s, best))
 			best = other;
 	}
@@ -512,7 +522,7 @@ static bool is_mapped_as_register(const struct survey *s)
 		if (c->is_mapped && c->field && !is_field(column_of(s, c)->is.field))
 			return true;
 	}
-	return s->plan->map.values.count > 0;
+	return plan_maps_register_values(s->plan);
 }
 
 /* Version 1.3.0 advised kind=received for registers too. A donor does not give what it has sold, so
@@ -582,6 +592,8 @@ static void doubt_rivals(struct survey *s)
 		    || (is_shared && column->passed == PASSED_TWICE && c->exits))
 			doubt(s, c, NEED_ANSWER,
 			      is_among(c->field, " wipe_result ") ? c->field : NULL, ASK_RIVAL);
+		else if (c->differs && !overlaps(s, c, c->rival))
+			doubt(s, c, NEED_PERSON, c->field, ASK_RIVAL);
 		else if (price && price != column && !price->is.is_mapped && price->filled
 			 && (is_among(c->field, " price ")
 			     || !strcmp(column->is.field, "price_cents")))
@@ -694,6 +706,16 @@ static void note_candidates(struct survey *s)
 	}
 }
 
+/* Returns true if a column in the same table is read as that field. */
+static bool is_taken(const struct list *l, const struct column *c, const char *field)
+{
+	for (const struct column *other = l->column; other < l->column + l->columns; other++) {
+		if (!other->passed && other->tables & c->tables && !strcmp(other->is.field, field))
+			return true;
+	}
+	return false;
+}
+
 static void assign_register(struct survey *s, struct contents *gift)
 {
 	struct list *l = s->list;
@@ -719,7 +741,7 @@ static void assign_register(struct survey *s, struct contents *gift)
 			field = NULL;
 		if (field && is_best(s, c)
 		    && (c->cells || strcmp(field, "arrived_on") != 0 || c->rank)
-		    && (!column->passed || !is_field(field) || !list_column(l, field)))
+		    && (!column->passed || !is_field(field) || !is_taken(l, column, field)))
 			assign(s, c, field);
 		else if (!column->passed && !strcmp(column->is.field, "donor_type"))
 			assign(s, c, "donor_type");

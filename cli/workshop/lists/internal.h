@@ -14,6 +14,8 @@
 #define ROWS_WAIT_MAX 200
 /* More rejected rows than this are only counted. */
 #define ROWS_SHOWN_MAX 20
+/* The most questions about the values of one field. Further open ones follow after the answers. */
+#define VALUES_SHOWN_MAX 50
 
 struct bad_row {
 	unsigned line;
@@ -59,6 +61,7 @@ struct list_reading {
 			candidate; /* the column's possible field if no other one has it, or NULL */
 	} doubt[CSV_COLUMNS_MAX];
 	enum column_topic topic[CSV_COLUMNS_MAX];
+	bool has_own_types[CSV_COLUMNS_MAX]; /* A cell has a type that its row otherwise lacks. */
 };
 
 /* The register under which answers are remembered. */
@@ -86,6 +89,7 @@ struct list_counts {
 	unsigned locks, described;   /* with a new lock, and with new disks */
 	unsigned wipes, not_reset;   /* of a list of wipes: successful, and not wiped yet */
 	unsigned renumbering;        /* the events of the edits of numbers, which are in no batch */
+	unsigned retyped, retyping;  /* with a corrected type, and the events of these edits */
 	unsigned settled;            /* that waited since an earlier import, and are recorded now */
 };
 
@@ -118,7 +122,11 @@ struct list_plan {
 	struct lists_options option; /* those of the request, completed from the answers */
 	struct batch *batch;
 	char commune[COMMUNE_SIZE + 1];
-	struct map map; /* the answers, the mapping and the remembered reading */
+	struct map map;          /* the answers, the mapping and the remembered reading */
+	struct map file;         /* the mapping alone */
+	unsigned stated_columns; /* the first lines of map.column, which are not from memory */
+	json_t *used_lines;      /* has a member for each line of map.values that has applied */
+	json_t *types;           /* the state of types.c */
 	struct list list;
 	struct list_reading reading;
 	struct list_identity identity;
@@ -166,6 +174,7 @@ const char *question_add(struct list_plan *plan, struct list_question q);
 struct fault *question_refusal(struct list_plan *plan);
 /* Returns the fault for a further warning about the list. */
 struct fault *plan_warning(struct list_plan *plan);
+#define ASK_RIVAL N_("Another column seems to have the same meaning. What does this one contain?")
 /* Makes a question of a column, with NEED_PERSON or NEED_ANSWER. `ask` is untranslated, and
  * `field`, which the column may have, can be NULL. */
 void doubt_column(struct list_plan *plan, unsigned at, enum question_need need, const char *field,
@@ -177,6 +186,12 @@ json_t *choices_of(const char *word, ...) __attribute__((sentinel));
 json_t *choices_of_enum(const ProtobufCEnumDescriptor *e, bool french);
 const char *plan_setting(const struct list_plan *plan, const char *name);
 bool plan_setting_is(const struct list_plan *plan, const char *name, const char *value);
+/* Returns the value of a line of map.values, and notes that the line has applied. */
+const char *plan_use_line(struct list_plan *plan, const struct field *line);
+/* The same for the line with that key. Returns NULL if there is none. */
+const char *plan_use_value(struct list_plan *plan, const char *key);
+/* Returns true if the mapping gives a meaning to a value that only registers have. */
+bool plan_maps_register_values(const struct list_plan *plan);
 
 /* Returns the kind of event of all rows, or NULL. */
 const struct kind *list_kind(const struct list *l);
@@ -192,6 +207,10 @@ void column_write_name(const struct list *l, const struct column *c, struct buff
 
 /* Copies a value in lower case and without spaces. */
 void spelling_normalise(const char *text, char *out, size_t capacity);
+/* safe() does not shorten a text of this size. */
+#define SHOWN_KEY_SIZE 200
+/* Writes the key of a question. A terminal shows it unchanged, so it can be copied to a map. */
+const char *spelling_make_key(const char *field, const char *cell, char key[SHOWN_KEY_SIZE]);
 bool spelling_has_accents(const char *text);
 /* Returns true for « Prête » (ready), which the tables of words cannot tell from « Prêté ». */
 bool spelling_may_mean_ready(const char *text);
@@ -204,10 +223,43 @@ bool spelling_find_pattern(const char *text, char out[TEXT_MAX + 1]);
 
 /* Identifies the list, and adds its confirmed reading. Returns 1 if that maps columns, 0, or -1. */
 int memory_recall_reading(struct list_plan *plan, struct fault *f);
+/* Returns true if the last import of the open list has made this choice of sheets. */
+bool memory_has_sheet(struct list_plan *plan, const char *choice);
+/* An answer is stored under a hash, because its cell may contain a name. */
+const char *memory_hash_key(const char *key, char hex[2 * HASH_SIZE + 1]);
+/* Writes the key under which the meaning of a value in a column of this list is stored. */
+const char *memory_make_value_key(const struct list_plan *plan, const char *title,
+				  const char *value, char hex[2 * HASH_SIZE + 1]);
 /* Reads the fields that a person has given to all rows of such a list. */
 int memory_recall_fields(const struct list_plan *plan, struct map *out, struct fault *f);
 /* Stores the reading and those fields. After a failure, the questions are asked again. */
 void memory_store(const struct list_plan *plan);
+
+/* --- sharing.c; call these after the first reading --- */
+
+/* Removes a line of the mapping if a newer one gives its field to a column that overlaps its own.
+ * Returns true if it has done so, and the list must be opened again. */
+bool sharing_drop_displaced(struct list_plan *plan);
+/* Reads all mapped columns of a field, if they do not overlap. Asks about a guessed one. */
+void sharing_join_columns(struct list_plan *plan);
+
+/* --- types.c --- */
+
+/* Counts the types of the current row, during the first reading. */
+void types_count_row(struct list_plan *plan);
+/* Finds the meanings of the unknown types, and adds their questions and warnings. */
+void types_plan(struct list_plan *plan);
+/* Stores the answers. After a failure, the questions are asked again. */
+void types_store(const struct list_plan *plan);
+/* These return true if the type of the current row is no known word, and if it has no meaning. */
+bool types_has_unknown_word(const struct list_plan *plan);
+bool types_lacks_answer(const struct list_plan *plan);
+/* Returns the type of a row, or else that of its model's family, or NULL. */
+const char *row_guess_type(const struct fields *row);
+/* Gives the current row the type that its cell means. The model decides if the cell is empty. */
+int row_take_type(const struct list_plan *plan, struct fields *row, struct fault *f);
+/* Edits the types that earlier imports of a list of events have recorded without the answers. */
+int types_correct(struct list_plan *plan, struct fault *f);
 
 /* --- row_id.c --- */
 
@@ -226,8 +278,6 @@ void row_make_plain(struct fields *l);
 int row_take_disks(const struct list *l, struct fields *row, struct fault *f);
 /* Adds one of those disks to an event, if the row has it. They are numbered from 0. */
 int row_add_disk(const struct fields *row, unsigned disk, struct fields *event, struct fault *f);
-/* Sets a row's missing device type from the family of its model, if the family is known. */
-int row_take_type(struct fields *row, struct fault *f);
 bool row_has_identifier(const struct fields *row, Trac__IdentifierKind kind, const char *value,
 			const char *maker);
 /* Adds the kind and the technique that follow from a column or a field about factory resets. */
@@ -382,6 +432,8 @@ int report_outcome(const struct list_plan *i, struct fault *f);
 
 /* Inserts a question for each filled column. */
 void preview_add_columns(struct list_plan *plan);
+/* Warns of the lines of the mapping that apply to no column and no value. */
+void preview_warn_of_unused_lines(struct list_plan *plan);
 /* Reports to the observer the columns, the doubts, and how a mapping answers the open questions. */
 int preview_open_questions(struct list_plan *plan, struct fault *f);
 

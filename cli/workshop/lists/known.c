@@ -26,6 +26,7 @@
 #include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
+#include "proto/event/fact.h"
 #include "proto/event/keys.h"
 #include "proto/event/reflect.h"
 #include "proto/history/history.h"
@@ -72,7 +73,9 @@ static bool says_all(const struct fields *l, const Trac__Event *e)
 		const ProtobufCFieldDescriptor *field = &body->descriptor->fields[n];
 		/* the identifier in announced is that of the device */
 		const bool is_changed = !strcmp(field->name, "donor") || !strcmp(field->name, "origin")
-			|| !strcmp(field->name, "announced") || !strcmp(field->name, "sensitivity");
+			|| !strcmp(field->name, "announced") || !strcmp(field->name, "sensitivity")
+			|| (!strcmp(field->name, "device_type") && model
+			    && event_device_type(e) == found_type("", model));
 		if (!is_changed && field_count(body, field) && !fields_value(l, field->name))
 			return false;
 	}
@@ -84,11 +87,15 @@ static bool says_all(const struct fields *l, const Trac__Event *e)
 }
 
 /* What was answered once stays when the donor is corrected. */
-static int keep_sensitivity(const Trac__Event *e, struct fields *l, struct fault *f)
+static int keep_answers(const Trac__Event *e, struct fields *l, struct fault *f)
 {
 	const Trac__Sensitivity is = e->body_case == TRAC__EVENT__BODY_RECEIVED
 		? e->received->sensitivity : e->donation_announced->sensitivity;
 	const char *word = word_of(&trac__sensitivity__descriptor, (int)is, false);
+	const char *type = word_of(&trac__device_type__descriptor, (int)event_device_type(e),
+				   false);
+	if (type && !fields_value(l, "device_type") && fields_add(l, "device_type", type, f) < 0)
+		return -1;
 	return word && !fields_value(l, "sensitivity") ? fields_add(l, "sensitivity", word, f) : 0;
 }
 
@@ -158,20 +165,30 @@ static bool is_here(const struct list_plan *i, const struct fields *l, const str
 	return true;
 }
 
+static bool is_same_arrival(const struct fields *l, const Trac__Event *e)
+{
+	const char *lot = fields_value(l, "lot");
+	return e->body_case == TRAC__EVENT__BODY_RECEIVED && says_all(l, e)
+	       && !strcmp(e->lot ? e->lot : "", lot ? lot : "");
+}
+
 /* Finds the arrival of a row among those that this workshop's register has recorded, which have
- * other ids. Version 1.3.0 read some lists of arrivals as registers. */
+ * other ids. Version 1.3.0 read some lists of arrivals as registers. A row also has another id
+ * after an answer has changed the column of its type. */
 static const Trac__Event *find_register_arrival(const struct list_plan *i, const struct fields *l,
 						const struct view *v)
 {
 	const char *kind = fields_value(l, "kind");
 	const struct kind *of_row = kind ? kind_by_name(kind) : NULL;
 	const struct life_line *line;
+	const struct column *types = list_column(&i->list, "device_type");
 	if (!of_row || of_row->tag != TRAC__EVENT__BODY_RECEIVED)
 		return NULL;
 	for (unsigned k = 0, n = 0; (line = lives_next(&v->lives, &k, &n)) && k < v->lives.count;) {
 		const struct life *life = &v->lives.life[k];
 		if (line_stands(line) && !strcmp(line->input->author, i->batch->member)
-		    && line_find_marked(&v->lives, line, ROW_ARRIVAL)
+		    && (line_find_marked(&v->lives, line, ROW_ARRIVAL)
+			|| (types && types->is.is_mapped && is_same_arrival(l, line->input->event)))
 		    && !life_is_other_phone(life, l)
 		    && (life_imei(life) || !life_shared_serial(life))
 		    && row_is_of_day(l, line->input->event))
@@ -358,7 +375,7 @@ static int add_row(struct list_plan *i, struct fields *l, struct defaults *d,
 		if (wrong->body_case == TRAC__EVENT__BODY_RECEIVED
 		    && fields_set(l, "date", date, f) < 0)
 			return -1;
-		return keep_sensitivity(wrong, l, f) < 0 || batch_add(b, l, d, i->list.line, f) < 0
+		return keep_answers(wrong, l, f) < 0 || batch_add(b, l, d, i->list.line, f) < 0
 			? -1
 			: correct(i, wrong->id.data, d->id, f);
 	}
@@ -406,6 +423,9 @@ void known_explain_rows(const struct list_plan *i)
 		observer_explain(_("devices already received on another day, so no new arrival is "
 			      "recorded: %s (if they did arrive again, use --again)\n"),
 			    number_text(i->count.here, i->request->french, n));
+	if (i->count.retyped)
+		observer_explain(_("devices whose type is corrected: %s\n"),
+			    number_text(i->count.retyped, i->request->french, n));
 	if (i->count.locks)
 		observer_explain(_("devices recorded as locked: %s\n"),
 			    number_text(i->count.locks, i->request->french, n));
@@ -481,8 +501,8 @@ int known_check_rows(struct list_plan *i, struct fault *f)
 		const int got = list_next(&i->list, &l, f);
 		row_make_plain(&l);
 		if (got > 0)
-			rc = lists_take_imeis(&i->list, &l, f) < 0 ? -1
-								   : check_row(i, &l, since, f);
+			rc = row_take_type(i, &l, f) < 0 || lists_take_imeis(&i->list, &l, f) < 0
+				? -1 : check_row(i, &l, since, f);
 		fields_clear(&l);
 		if (got == 0)
 			break;

@@ -8,6 +8,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/lists/register.h"
+#include "proto/redaction/name.h"
 
 /* Under this key, SAVED_READING has the latest registers as [{"key", "titles", "devices"}]. The
  * titles and the devices are hashes. */
@@ -25,6 +26,23 @@ static bool recall(struct private_db *db, const char *topic, const char *key, st
 {
 	out->used = 0;
 	return db && saved_answers_get(db, topic, key, out, &(struct fault){ 0 }) == 0 && out->used;
+}
+
+const char *memory_hash_key(const char *key, char hex[2 * HASH_SIZE + 1])
+{
+	struct hash h;
+	hash_bytes(key, strlen(key), &h);
+	hex_write(hex, h.b, HASH_SIZE / 2);
+	return hex;
+}
+
+const char *memory_make_value_key(const struct list_plan *plan, const char *title,
+				  const char *value, char hex[2 * HASH_SIZE + 1])
+{
+	char normal[TEXT_MAX + 1], whole[FIELD_NAME_SIZE + NAME_FOLDED_SIZE + 2 * TEXT_MAX];
+	spelling_normalise(title, normal, sizeof normal);
+	snprintf(whole, sizeof whole, "%s %s %s", plan->identity.id, normal, value);
+	return memory_hash_key(whole, hex);
 }
 
 int memory_recall_fields(const struct list_plan *plan, struct map *out, struct fault *f)
@@ -191,15 +209,6 @@ static void identify(struct list_plan *plan, const char *key, struct buffer *tex
 
 /* --- recalling --- */
 
-static bool has_target(const struct fields *columns, const char *field)
-{
-	for (unsigned i = 0; is_field_of_all(field) || title_in_register(field, true); i++) {
-		if (i == columns->count || !strcmp(columns->at[i].value, field))
-			return i < columns->count;
-	}
-	return false;
-}
-
 /* The line for "Date #2" may be about another column if the list has gained or lost a "Date". */
 static bool has_moved(const char *name, const json_t *titles, const json_t *former)
 {
@@ -237,8 +246,7 @@ int memory_recall_reading(struct list_plan *plan, struct fault *f)
 		text.used && map_parse(&before, &text, PRIVATE_PATH, &(struct fault){ 0 }) == 0;
 	for (unsigned i = before.column.count; i-- > 0;) {
 		const struct field *line = &before.column.at[i];
-		if (has_target(&plan->map.column, line->value)
-		    || has_moved(line->name, titles, json_object_get(former, "titles")))
+		if (has_moved(line->name, titles, json_object_get(former, "titles")))
 			fields_drop_at(&before.column, i);
 	}
 	const int rc = is_stored ? add_reading(plan, &before, f) : 0;
@@ -247,6 +255,58 @@ int memory_recall_reading(struct list_plan *plan, struct fault *f)
 	buffer_clear(&text);
 	map_clear(&before);
 	return rc ? rc : has_read;
+}
+
+/* --- the choice of sheets --- */
+
+#define SHEET_KEY_SIZE 32
+
+static const char *make_sheet_key(const struct list_plan *plan, char key[SHEET_KEY_SIZE])
+{
+	snprintf(key, SHEET_KEY_SIZE, "sheet %s", plan->identity.id);
+	return key;
+}
+
+/* The choice of a single sheet holds only while the workbook has the same sheets. */
+static const char *hash_sheet(const struct list *l, const char *choice, char hex[2 * HASH_SIZE + 1])
+{
+	struct buffer text = { .max = SIZE_MAX };
+	write_format(&text, "%s", choice);
+	for (unsigned i = 0; strcmp(choice, ALL_SHEETS) != 0 && i < l->source.sheets; i++)
+		write_format(&text, "\n%s", l->source.sheet[i].name);
+	memory_hash_key(text_end(&text), hex);
+	buffer_clear(&text);
+	return hex;
+}
+
+bool memory_has_sheet(struct list_plan *plan, const char *choice)
+{
+	struct list *l = &plan->list;
+	struct buffer text = { .max = MAP_BYTES_MAX + 1 };
+	char own[17], key[SHEET_KEY_SIZE], hex[2 * HASH_SIZE + 1];
+	json_t *registers = read_registers(plan->request->home), *titles = hash_each_title(l);
+	const json_t *former = find_register(l, registers, list_hash_titles(l, own), titles,
+					     &(bool){ false });
+	identify(plan, former ? text_in(former, "key") : own, &text);
+	buffer_reset(&text);
+	answer_recall(plan->request->home, SAVED_READING, make_sheet_key(plan, key), &text,
+		      &(struct fault){ 0 });
+	const bool is_same = !strcmp(text_end(&text), hash_sheet(l, choice, hex));
+	plan->identity = (struct list_identity){ 0 };
+	json_decref(registers);
+	json_decref(titles);
+	buffer_clear(&text);
+	return is_same;
+}
+
+/* The other sheets of a donor's workbook are probably imported next. */
+static void store_sheet(const struct list_plan *plan)
+{
+	const char *choice = plan->option.sheet;
+	char key[SHEET_KEY_SIZE], hex[2 * HASH_SIZE + 1];
+	if (choice && (plan->reading.is_register || !strcmp(choice, ALL_SHEETS)))
+		answer_save(plan->request->home, SAVED_READING, make_sheet_key(plan, key),
+			    hash_sheet(&plan->list, choice, hex), &(struct fault){ 0 });
 }
 
 /* --- storing --- */
@@ -354,6 +414,10 @@ void memory_store(const struct list_plan *plan)
 	const struct lists_request *q = plan->request;
 	const struct kind *k = list_kind(&plan->list);
 	struct buffer reading = { .max = MAP_BYTES_MAX }, fields = reading;
+	/* Nothing distinguishes two tables without titles. */
+	if (plan->list.lacks_titles)
+		return;
+	store_sheet(plan);
 	if (q->is_attended || plan->reading.is_register)
 		write_reading(plan, &reading);
 	/* The next list with these titles may be of devices that have arrived from a known

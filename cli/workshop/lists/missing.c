@@ -4,6 +4,7 @@
 
 #include "cli/core/forms/forms.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
@@ -21,12 +22,48 @@ static bool names_devices(const struct list *l)
 	return false;
 }
 
-static bool may_identify(const struct column *c)
+/* Rates how much the first cells of a column look like identifiers. Returns 0 if they do not. */
+static unsigned rate_identifiers(const struct column *c)
 {
 	const char *first = c->sample[0].text;
-	return (c->passed == PASSED_UNKNOWN || c->passed == PASSED_REMARK) && *c->title
-	       && c->filled == c->rows && strpbrk(first, "0123456789") && !strchr(first, '/')
-	       && strcmp(first, c->sample[1].text) != 0;
+	if ((c->passed != PASSED_UNKNOWN && c->passed != PASSED_REMARK) || !*c->title
+	    || !strpbrk(first, "0123456789") || strchr(first, '/')
+	    || !strcmp(first, c->sample[1].text))
+		return 0;
+	const bool is_one_word = !strchr(first, ' '), is_long = strlen(first) > strlen("2026"),
+		   is_number = !first[strspn(first, "0123456789-.,:")];
+	return 1u + is_one_word * 4 + is_long * 2 + !is_number;
+}
+
+/* Returns the column that identifies the devices, or NULL. A script accepts the proposal. */
+static const struct column *ask_identifier(struct list_plan *plan)
+{
+	const struct list *l = &plan->list;
+	const struct column *best = NULL, *chosen = NULL;
+	const char *answer = plan_setting(plan, MAP_IDENTIFIER);
+	json_t *choices = json_array();
+	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (!c->filled || !*c->title || c->is.is_mapped)
+			continue;
+		json_array_append_new(choices, json_pack("[o, o]", json_text(c->title),
+							 json_text(c->title)));
+		if (answer && !strcmp(answer, c->title))
+			chosen = c;
+		if (rate_identifiers(c) > (best ? rate_identifiers(best) : 0))
+			best = c;
+	}
+	if (!plan->request->is_attended || !json_array_size(choices)) {
+		json_decref(choices);
+		return chosen ? chosen : best;
+	}
+	question_add(
+		plan,
+		(struct list_question){
+			MAP_IDENTIFIER, NEED_ANSWER, _("Which column identifies the devices?"),
+			_("Choose the column of serial numbers or of inventory numbers. If the "
+			  "list has none, add one in the spreadsheet."),
+			.choices = choices, .proposal = best ? best->title : NULL });
+	return chosen;
 }
 
 int missing_plan_identifier(struct list_plan *plan, struct fault *f)
@@ -43,16 +80,14 @@ int missing_plan_identifier(struct list_plan *plan, struct fault *f)
 	fault_set(
 		&plan->refusal, FAULT_INPUT,
 		"no column identifies the devices. Add one with a title such as \"N° de série\", "
-		"\"IMEI\" or \"serial\". If the list has your own numbers, write TITLE -> asset_tag "
-		"in a file for --map");
-	for (unsigned i = 0; i < l->columns; i++) {
-		if (!may_identify(&l->column[i]))
-			continue;
-		plan->reading.doubt[i].ask = N_(
-			"No column identifies the devices. Does this one have "
-			"serial numbers, or your own inventory numbers?");
+		"\"IMEI\" or \"serial\". If a column has serial numbers or your own numbers, write "
+		"TITLE -> serial or TITLE -> asset_tag in a file for --map");
+	const struct column *c = ask_identifier(plan);
+	if (c)
+		plan->reading.doubt[c - l->column].ask =
+			N_("Does this column have serial numbers, or your own inventory numbers?");
+	if (c || plan->open)
 		return 0;
-	}
 	*f = plan->refusal;
 	return -1;
 }
@@ -231,7 +266,7 @@ static void ask_kind(struct list_plan *plan)
 		q.need = NEED_PERSON;
 		q.proposal = KIND_REGISTER;
 		/* A script accepts the proposal, and a mapping of statuses has answered. */
-		q.answer = !plan->request->is_attended || plan->map.values.count
+		q.answer = !plan->request->is_attended || plan_maps_register_values(plan)
 					   || fields_value(&plan->map.fixed, "kind")
 				   ? KIND_REGISTER
 				   : NULL;

@@ -61,15 +61,6 @@ static bool names_phone(const struct fields *row)
 		     : !model && !fields_value(row, "serial");
 }
 
-int row_take_type(struct fields *row, struct fault *f)
-{
-	const char *model = fields_value(row, "model");
-	const int type = model && !fields_value(row, "device_type") ? (int)found_type("", model)
-								    : 0;
-	const char *word = type ? word_of(&trac__device_type__descriptor, type, false) : NULL;
-	return fields_say(row, f, "device_type", word, NULL);
-}
-
 /* One in ten serial numbers of 15 digits has a valid check digit by chance. */
 static bool may_be_phone(const struct list *list, const struct fields *row)
 {
@@ -211,18 +202,19 @@ int row_add_disk(const struct fields *row, unsigned disk, struct fields *event, 
 			  "medium.capacity_bytes", bytes >> 29 ? size : NULL, NULL);
 }
 
-/* Fills the event that lists the disks of the current row, if it has any. */
-static int describe_disks(const struct list *l, struct fields *row, struct fields *event,
+/* Fills the event that lists the disks of the current row, if it has any. Its type is that for the
+ * id, which depends on no answer. */
+static int describe_disks(const struct list_plan *i, struct fields *row, struct fields *event,
 			  struct fault *f)
 {
-	int rc = row_take_disks(l, row, f);
+	int rc = row_take_disks(&i->list, row, f);
 	for (unsigned disk = 0; rc == 0 && disk < LIST_DISKS_MAX; disk++)
 		rc = row_add_disk(row, disk, event, f);
-	if (rc < 0 || !event->count || row_take_type(row, f) < 0)
-		return event->count ? -1 : rc;
-	const char *type = fields_value(row, "device_type");
-	return fields_say(event, f, "kind", "identified", "device_type", type ? type : "other",
-			  NULL);
+	if (rc < 0 || !event->count)
+		return rc;
+	const char *type = row_guess_type(row);
+	rc = fields_say(event, f, "kind", "identified", "device_type", type ? type : "other", NULL);
+	return rc < 0 ? -1 : row_take_type(i, row, f);
 }
 
 /* --- locks --- */
@@ -267,6 +259,10 @@ static int add_event(struct list_plan *i, const struct fields *row, struct field
 	    || list_row_id_add(b->id_name, NULL, event, &id, f) < 0
 	    || fields_say(event, f, "date", is_dated ? NULL : date, NULL) < 0)
 		return -1;
+	const char *type = fields_value(row, "device_type");
+	if (fields_value(event, "device_type")
+	    && fields_set(event, "device_type", type ? type : "other", f) < 0)
+		return -1;
 	if (batch_add_made(b, event, &d, &id, i->list.line, &refusal) < 0 && b->client.fd < 0)
 		return fault_take(f, refusal.code, refusal.text, refusal.parts);
 	return 0;
@@ -283,7 +279,7 @@ static int add_events(struct list_plan *i, enum passed columns, struct fault *f)
 		if (got < 0 && f->code != FAULT_INPUT)
 			rc = -1;
 		else if (columns == PASSED_DISK && got > 0)
-			rc = describe_disks(&i->list, &row, &event, f);
+			rc = describe_disks(i, &row, &event, f);
 		else if (columns == PASSED_LOCK && locks)
 			rc = locks_add_fields(locks, &event, f);
 		if (rc == 0 && event.count)

@@ -35,30 +35,52 @@ static void ask_sheet(struct list_plan *plan)
 			.choices = choices, .answer = plan->option.sheet });
 }
 
+static int reopen(struct list_plan *plan, const char *sheet, struct fault *f)
+{
+	list_close(&plan->list);
+	return list_open(&plan->list, plan->request->path, sheet, &plan->map, f);
+}
+
+/* Adds the remembered choice of sheets to the mapping, if there is one. Only a person sees which
+ * single sheet is read. */
+static int recall_sheet(struct list_plan *plan, struct fault *f)
+{
+	struct fields choices = { 0 };
+	int rc = fields_add(&choices, MAP_SHEET, ALL_SHEETS, f);
+	for (unsigned i = 0; rc == 0 && plan->request->is_attended && i < plan->list.tabs; i++)
+		rc = fields_add(&choices, MAP_SHEET, plan->list.tab[i].sheet->name, f);
+	for (unsigned i = 0; rc == 0 && i < choices.count && !plan_setting(plan, MAP_SHEET); i++) {
+		const char *choice = choices.at[i].value;
+		if (reopen(plan, choice, &(struct fault){ 0 }) == 0
+		    && memory_has_sheet(plan, choice))
+			rc = fields_add(&plan->map.settings, MAP_SHEET, choice, f);
+	}
+	fields_clear(&choices);
+	return rc;
+}
+
+static const char *chosen_sheet(const struct list_plan *plan)
+{
+	const char *line = plan_setting(plan, MAP_SHEET);
+	return line ? line : plan->request->options.sheet;
+}
+
 /* The titles select the remembered reading, with which the list is then opened again. */
 static int open_list(struct list_plan *plan, struct fault *f)
 {
 	const struct lists_request *q = plan->request;
-	struct map file = { 0 };
-	int rc = q->options.map ? map_read(&file, q->options.map, f) : 0;
-	if (rc == 0 && q->answers)
-		rc = map_complete(&plan->map, q->answers, f);
-	if (rc == 0)
-		rc = map_complete(&plan->map, &file, f);
-	map_clear(&file);
-	if (rc < 0)
+	if ((q->options.map && map_read(&plan->file, q->options.map, f) < 0)
+	    || (q->answers && map_complete(&plan->map, q->answers, f) < 0)
+	    || map_complete(&plan->map, &plan->file, f) < 0)
 		return -1;
-	if (plan_setting(plan, MAP_SHEET))
-		plan->option.sheet = plan_setting(plan, MAP_SHEET);
-	rc = list_open(&plan->list, q->path, plan->option.sheet, &plan->map, f);
-	if (rc == 0 && (rc = memory_recall_reading(plan, f)) > 0) {
-		plan->option.sheet = plan_setting(plan, MAP_SHEET) ? plan_setting(plan, MAP_SHEET)
-								   : q->options.sheet;
-		list_close(&plan->list);
-		rc = list_open(&plan->list, q->path, plan->option.sheet, &plan->map, f);
-	} else if (plan_setting(plan, MAP_SHEET)) {
-		plan->option.sheet = plan_setting(plan, MAP_SHEET);
-	}
+	plan->stated_columns = plan->map.column.count;
+	plan->map.accepts_any_table = true;
+	int rc = list_open(&plan->list, q->path, chosen_sheet(plan), &plan->map, f);
+	if (plan->list.needs_sheet)
+		rc = recall_sheet(plan, f) < 0 ? -1 : reopen(plan, chosen_sheet(plan), f);
+	if (rc == 0 && (rc = memory_recall_reading(plan, f)) > 0)
+		rc = reopen(plan, chosen_sheet(plan), f);
+	plan->option.sheet = chosen_sheet(plan);
 	if (plan->list.needs_sheet)
 		*question_refusal(plan) = *f;
 	if (plan->list.needs_sheet
@@ -76,10 +98,31 @@ static int read_cells(struct list_plan *plan, struct fault *f)
 	while ((got = list_next(&plan->list, NULL, f)) != 0) {
 		if (got < 0 && f->code != FAULT_INPUT)
 			return -1;
+		if (!plan->list.is_read && plan->list.csv.cells <= plan->list.width)
+			types_count_row(plan);
 		if (got < 0 && r->spoilt++ < ROWS_SHOWN_MAX)
 			r->unreadable[r->spoilt - 1] = (struct refused_row){ plan->list.line, *f };
 	}
 	plan->reading.rows = plan->list.rows;
+	return 0;
+}
+
+/* Only the cells show whether an answer about a column displaces an earlier one. */
+static int read_first(struct list_plan *plan, struct fault *f)
+{
+	for (;;) {
+		if (missing_take_date(plan, f) < 0 || read_cells(plan, f) < 0)
+			return -1;
+		if (!sharing_drop_displaced(plan))
+			break;
+		json_object_clear(plan->types);
+		plan->reading =
+			(struct list_reading){ .is_remembered = plan->reading.is_remembered };
+		plan->refusal.code = FAULT_NONE;
+		if (reopen(plan, plan->option.sheet, f) < 0)
+			return -1;
+	}
+	sharing_join_columns(plan);
 	return 0;
 }
 
@@ -127,7 +170,10 @@ static void doubt_misspelt_titles(struct list_plan *plan)
 		const struct column *c = &l->column[i];
 		const char *like = c->passed == PASSED_UNKNOWN && c->filled ? title_like(c->title)
 									    : NULL;
-		if (!like || plan->reading.doubt[i].ask
+		/* The list may yet turn out to be a register, which knows more titles. */
+		const bool may_be_known = !list_has(l, "kind")
+					  && title_in_register(c->title, false);
+		if (!like || may_be_known || plan->reading.doubt[i].ask
 		    || (plan->request->is_dry_run && !plan->request->is_attended))
 			continue;
 		fault_set(
@@ -191,6 +237,7 @@ static int plan_events(struct list_plan *plan, struct fault *f)
 	if (donors_plan(plan, f) < 0)
 		return -1;
 	list_settle(l);
+	types_plan(plan);
 	take_findings(plan);
 	if (list_check_serials(l, f) < 0
 	    || (observer_explains() || q->is_dry_run ? count_wipes(plan, f) : 0) < 0)
@@ -233,8 +280,8 @@ static int plan_list(struct list_plan *plan, struct fault *f)
 	const struct lists_request *q = plan->request;
 	struct list *l = &plan->list;
 	ask_hidden(plan);
-	if (missing_take_date(plan, f) < 0 || read_cells(plan, f) < 0
-	    || actions_find_columns(l, f) < 0 || columns_propose(plan, f) < 0
+	if (read_first(plan, f) < 0 || actions_find_columns(l, f) < 0
+	    || columns_propose(plan, f) < 0
 	    || q->order_dates(q->context, l, plan_setting(plan, MAP_DATE_ORDER), f) < 0)
 		return -1;
 	list_find_model(l);
@@ -251,6 +298,9 @@ static int plan_list(struct list_plan *plan, struct fault *f)
 		return plan->open || (!list_has(l, "arrived_on") && !list_has(l, "date"))
 			       ? read_examples(l, f)
 			       : register_plan(plan, f);
+	/* A person has answered that nothing is to be corrected. */
+	if (plan->reading.is_recorded && !q->is_attended)
+		types_plan(plan);
 	if (plan->reading.is_recorded)
 		return 0;
 	doubt_misspelt_titles(plan);
@@ -268,12 +318,16 @@ static int make_plan(const struct lists_request *q, bool is_trial, struct list_p
 	plan->option = q->options;
 	plan->batch = q->batch;
 	plan->questions = json_array();
+	plan->used_lines = json_object();
+	plan->types = json_object();
 	home_commune(q->home, plan->commune);
 	if (open_list(plan, f) < 0)
 		return -1;
 	const int rc = plan->open ? 0 : plan_list(plan, f);
 	take_findings(plan);
 	preview_add_columns(plan);
+	if (rc == 0 && !plan->open && !q->name_in_folder)
+		preview_warn_of_unused_lines(plan);
 	return rc < 0 && f->code != FAULT_UNAVAILABLE ? name_list(q, f) : rc;
 }
 
@@ -308,6 +362,9 @@ void lists_free(struct list_plan *plan)
 	remarks_clear(&plan->notes);
 	fields_clear(&plan->donors);
 	json_decref(plan->questions);
+	json_decref(plan->used_lines);
+	json_decref(plan->types);
+	map_clear(&plan->file);
 	list_close(&plan->list);
 	map_clear(&plan->map);
 	free(plan);
@@ -345,6 +402,8 @@ static int apply_events(struct list_plan *plan, struct fault *f)
 		plan->batch->options.reports_names = observer_explains();
 	}
 	int rc = rows_record(plan, f) < 0 ? -1 : old_rows_done(plan, f);
+	if (rc == 0 && (plan->batch->result.known_before || plan->count.here))
+		rc = types_correct(plan, f);
 	if (plan->count.bad && !q->is_dry_run && bad_rows_keep(plan, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
 	return rc;
@@ -359,8 +418,12 @@ int lists_apply(struct list_plan *plan, struct fault *f)
 		*f = plan->refusal;
 		return name_list(q, f);
 	}
-	if (plan->reading.is_recorded)
+	if (plan->reading.is_recorded && q->is_attended)
 		return 0;
+	if (!q->is_dry_run)
+		types_store(plan);
+	if (plan->reading.is_recorded)
+		return types_correct(plan, f);
 	if (!q->is_dry_run && !q->name_in_folder && !plan->is_trial)
 		memory_store(plan);
 	if (plan->history)

@@ -193,6 +193,52 @@ int lists_show_columns(const struct list_plan *plan, struct fault *f)
 	return show_table(plan->questions, true, true, f);
 }
 
+static bool has_column(const struct list *l, const char *name)
+{
+	char title[TEXT_MAX + 1];
+	const char *number = strstr(name, " #");
+	snprintf(title, sizeof title, "%.*s", number ? (int)(number - name) : TEXT_MAX, name);
+	for (const struct column *c = l->column; c < l->column + l->columns; c++) {
+		if (title_equal(c->title, name) || title_equal(c->title, title))
+			return true;
+	}
+	return false;
+}
+
+static void write_line(const struct field *line, const char *mark, struct buffer *out)
+{
+	if (out->used < FAULT_TEXT_MAX / 3)
+		write_format(out, "%s%s%s%s", out->used ? "; " : "", quote_text(line->name).text,
+			     mark, quote_text(line->value).text);
+}
+
+void preview_warn_of_unused_lines(struct list_plan *plan)
+{
+	const struct fields *columns = &plan->file.column, *values = &plan->file.values;
+	struct buffer lines = { .max = FAULT_TEXT_MAX };
+	unsigned count = 0;
+	for (const struct field *line = columns->at; line < columns->at + columns->count; line++) {
+		if (has_column(&plan->list, line->name))
+			continue;
+		write_line(line, " -> ", &lines);
+		count++;
+	}
+	for (const struct field *line = values->at; line < values->at + values->count; line++) {
+		/* A line for all rows is meant for whichever need it. */
+		if (json_object_get(plan->used_lines, line->name) || strstr(line->name, ":*"))
+			continue;
+		write_line(line, "=", &lines);
+		count++;
+	}
+	if (count)
+		fault_set(
+			plan_warning(plan), FAULT_INPUT,
+			"lines of the mapping that apply to nothing in this list: %u. Check their "
+			"spelling, or remove them: %s",
+			count, text_end(&lines));
+	buffer_clear(&lines);
+}
+
 /* Only the first questions with the same choices list them. */
 int preview_open_questions(struct list_plan *plan, struct fault *f)
 {
@@ -229,6 +275,8 @@ int lists_explain(struct list_plan *plan, struct fault *f)
 {
 	const bool needs_table = plan->history
 				 || (plan->request->is_dry_run && !plan->request->name_in_folder);
+	if (plan->reading.is_recorded && !plan->request->is_attended)
+		report_doubts(plan);
 	if (plan->open || plan->reading.is_recorded)
 		return 0;
 	for (unsigned k = 0; !plan->history && k < plan->reject.spoilt && k < ROWS_SHOWN_MAX; k++)

@@ -69,6 +69,28 @@ bool plan_setting_is(const struct list_plan *plan, const char *name, const char 
 	return plan_setting(plan, name) && !strcmp(plan_setting(plan, name), value);
 }
 
+const char *plan_use_line(struct list_plan *plan, const struct field *line)
+{
+	json_object_set_new_nocheck(plan->used_lines, line->name, json_true());
+	return line->value;
+}
+
+const char *plan_use_value(struct list_plan *plan, const char *key)
+{
+	const char *value = fields_value(&plan->map.values, key);
+	return value ? plan_use_line(plan, &(struct field){ (char *)key, (char *)value }) : NULL;
+}
+
+bool plan_maps_register_values(const struct list_plan *plan)
+{
+	for (unsigned i = 0; i < plan->map.values.count; i++) {
+		if (strncmp(plan->map.values.at[i].name, "device_type:", strlen("device_type:"))
+		    != 0)
+			return true;
+	}
+	return false;
+}
+
 /* --- questions --- */
 
 const char *lists_label(const char *field, bool french)
@@ -203,6 +225,19 @@ struct fault *plan_warning(struct list_plan *plan)
 	return &d->at[d->count < DOUBTS_MAX ? d->count++ : DOUBTS_MAX - 1];
 }
 
+static const char *describe_field(const char *field, const char *ask)
+{
+	if (field && !strcmp(field, "price"))
+		return FAULT_WORDS("the prices of the sales");
+	if (field && !strcmp(field, "wipe_result"))
+		return FAULT_WORDS("the results of the wipes");
+	if (field && !strcmp(field, "device_type"))
+		return FAULT_WORDS("the types of the devices");
+	if (field && !strcmp(ask, ASK_RIVAL))
+		return FAULT_WORDS("what another column states in other rows");
+	return FAULT_WORDS("what became of the devices");
+}
+
 void doubt_column(struct list_plan *plan, unsigned at, enum question_need need, const char *field,
 		  const char *ask)
 {
@@ -215,12 +250,7 @@ void doubt_column(struct list_plan *plan, unsigned at, enum question_need need, 
 	fault_set(is_waived ? plan_warning(plan) : question_refusal(plan), FAULT_INPUT,
 		  "the column \"%.60s\" may state %s. If it does, write %.60s -> %s in a file for "
 		  "--map. Otherwise write %.60s -> - there, which ignores the column",
-		  title,
-		  field && !strcmp(field, "price") ? FAULT_WORDS("the prices of the sales")
-		  : field && !strcmp(field, "wipe_result")
-			  ? FAULT_WORDS("the results of the wipes")
-			  : FAULT_WORDS("what became of the devices"),
-		  title, field ? field : _("FIELD"), title);
+		  title, describe_field(field, ask), title, field ? field : _("FIELD"), title);
 	buffer_clear(&name);
 	*d = is_waived ? (struct column_doubt){ .waived = ask, .candidate = d->candidate }
 		       : (struct column_doubt){ ask, .proposal = field };
@@ -341,19 +371,12 @@ static void drop_values(struct fields *values, const char *field)
 	}
 }
 
-/* Of two lines about one field the first column wins, so a change drops the earlier answer. */
 static int answer_column(const json_t *question, const char *field, struct map *answers,
 			 struct fault *f)
 {
-	const bool is_single = (title_in_register(field, true) || !strcmp(field, "date"))
-			       && strcmp(text_in(question, "state"), "open") != 0;
 	if (strcmp(field, text_in(question, "answer")) != 0) {
 		drop_values(&answers->values, text_in(question, "answer"));
 		drop_values(&answers->values, field);
-	}
-	for (unsigned i = answers->column.count; is_single && i-- > 0;) {
-		if (!strcmp(answers->column.at[i].value, field))
-			fields_drop_at(&answers->column, i);
 	}
 	return map_set(answers, text_in(question, "key"), field, f);
 }

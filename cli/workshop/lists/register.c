@@ -93,7 +93,7 @@ static int clean_row(struct register_import *r, struct fields *cells, char key[T
 			fields_drop_at(cells, k);
 	}
 	if (add_fixed(l, cells, f) < 0 || lists_take_imeis(l, cells, f) < 0
-	    || row_take_type(cells, f) < 0 || row_take_disks(l, cells, f) < 0
+	    || row_take_type(r->plan, cells, f) < 0 || row_take_disks(l, cells, f) < 0
 	    || imply_status(l, cells, f) < 0)
 		return -1;
 	/* The inventory numbers of a register are the workshop's own. */
@@ -131,6 +131,7 @@ static int read_row(struct register_import *r, struct fault *f)
 	}
 	r->row_count++;
 	row->line = plan->list.line;
+	row->lacks_type = types_lacks_answer(plan);
 	const bool is_good = clean_row(r, &row->cells, key, got < 0 ? &why : f) == 0 && got > 0;
 	row->key = strdup(key);
 	if (!row->key)
@@ -143,13 +144,43 @@ static int read_row(struct register_import *r, struct fault *f)
 	return register_learn(r, &row->cells, f) < 0 ? -1 : 1;
 }
 
+/* The row of a further loan may lack the arrival. */
+static const char *find_first_date(const struct register_row *row)
+{
+	static const char *const fields[] = { "arrived_on", "lent_on",     "left_on", "given_on",
+					      "sold_on",    "recycled_on", "wiped_on" };
+	for (size_t k = 0; k < sizeof fields / sizeof *fields; k++) {
+		if (cell_has_date(fields_value(&row->cells, fields[k])))
+			return fields_value(&row->cells, fields[k]);
+	}
+	return "";
+}
+
+/* Sorts the loans that have ended before the other rows with the same arrival. */
+static int compare_returns(const struct register_row *a, const struct register_row *b)
+{
+	const char *x = fields_value(&a->cells, "returned_on"),
+		   *y = fields_value(&b->cells, "returned_on");
+	return x && y ? strcmp(x, y) : !x - !y;
+}
+
 static int compare_rows(const void *left, const void *right)
 {
 	const struct register_row *a = left, *b = right;
-	const char *x = fields_value(&a->cells, "arrived_on"),
-		   *y = fields_value(&b->cells, "arrived_on");
-	const int by_key = strcmp(a->key, b->key), by_date = strcmp(x ? x : "", y ? y : "");
-	return by_key ? by_key : by_date ? by_date : (a->line > b->line) - (a->line < b->line);
+	int order = strcmp(a->key, b->key);
+	if (!order)
+		order = strcmp(find_first_date(a), find_first_date(b));
+	if (!order)
+		order = compare_returns(a, b);
+	return order ? order : (a->line > b->line) - (a->line < b->line);
+}
+
+/* Returns true if the first row has a loan that has ended, and the second another step. */
+static bool has_other_loan(const struct register_row *a, const struct register_row *b)
+{
+	const char *x = fields_value(&a->cells, "lent_on"), *y = fields_value(&b->cells, "lent_on");
+	return fields_value(&a->cells, "returned_on") && compare_returns(a, b)
+	       && !(x && y && !strcmp(x, y));
 }
 
 /* A device that was in stock at the end of a year is copied to the next sheet. */
@@ -160,8 +191,9 @@ static void find_repeated_stays(struct register_import *r)
 	for (struct register_row *row = r->row; l->tabs > 1 && row < r->row + r->row_count; row++) {
 		const char *day = fields_value(&row->cells, "arrived_on");
 		const char *before = kept ? fields_value(&kept->cells, "arrived_on") : NULL;
-		if (day && before && !strcmp(day, before) && !strcmp(row->key, kept->key)
-		    && !row->is_refused && list_tab(l, row->line) != list_tab(l, kept->line)) {
+		if (day && before && !strcmp(day, before) && !has_other_loan(kept, row)
+		    && !strcmp(row->key, kept->key) && !row->is_refused
+		    && list_tab(l, row->line) != list_tab(l, kept->line)) {
 			if (!strcmp(register_meaning(r, "status", row_status(&kept->cells)),
 				    "stock"))
 				kept->is_repeated = true;
@@ -248,7 +280,8 @@ static int fill_chunk(struct register_import *r, struct chunk *c, unsigned *next
 				  "more than %d rows have this serial number. Check the labels",
 				  STAYS_MAX);
 		if (stays < STAYS_MAX && row_plan_make(r, p, f) == 0) {
-			c->count++;
+			if (c->count++ && row_plan_continue(p, p - 1, f) < 0)
+				return -1;
 			continue;
 		}
 		row_plan_clear(p);
@@ -348,6 +381,7 @@ int register_plan(struct list_plan *plan, struct fault *f)
 				       .copies = { plan->batch, .corrected.max = SIZE_MAX } };
 	if (q->connect(q->context, f) < 0)
 		return -1;
+	types_plan(plan);
 	r->db = private_open(q->home, q->is_dry_run ? PRIVATE_READ : PRIVATE_WRITE, f);
 	if (!r->db || read_rows(r, f) < 0 || register_settle_values(r, f) < 0)
 		return -1;

@@ -57,9 +57,10 @@ struct register_row {
 	uint8_t arrival[EVENT_ID_SIZE]; /* the id of its arrival, or zeros */
 	uint32_t last_arrival;          /* the id_family() of that id at the last import, or 0 */
 	bool is_refused;
+	bool lacks_type;    /* Its type has no meaning yet, so a recorded one stays. */
 	bool is_repeated;   /* A later sheet continues this stay. */
 	bool is_renumbered; /* The row corrects the number or the maker of its device. */
-	bool is_asked;      /* The plan has the question whether its device came back. */
+	uint16_t asked;     /* a bit for each step about which the plan has a question */
 	bool may_be_tagged; /* Its device may be recorded with only its inventory number. */
 };
 
@@ -78,6 +79,7 @@ struct row_step {
 	uint8_t id[EVENT_ID_SIZE];
 	bool is_new;                 /* The event is to be recorded. */
 	bool follows_return;         /* An equal event before the return is another one. */
+	bool joins_failure;          /* This wipe is recorded beside the row's former failure. */
 	const struct life_line *old; /* the event that is edited, replaced or withdrawn, or NULL */
 	struct fields changes;       /* the edit of that event; empty for any other change */
 	Trac__Event *edited;         /* owned; the result of that edit */
@@ -97,17 +99,23 @@ struct row_hashes {
 struct row_plan {
 	struct register_row *row;
 	struct row_step step[ROW_STEPS];
-	struct row_step comeback;     /* the return that a row which is used again implies */
-	struct row_step naming;       /* the change of a recorded edit of the device */
-	enum register_count fate;     /* of its last exit */
-	const struct lives *lives;    /* all devices that were looked up with it */
-	const struct life *life;      /* its device as it is recorded, or NULL */
-	unsigned begin, end;          /* the lines of the row's stay in that history */
+	struct row_step comeback;      /* the return that a row which is used again implies */
+	struct row_step naming;        /* the change of a recorded edit of the device */
+	enum register_count fate;      /* of its last exit */
+	const struct lives *lives;     /* all devices that were looked up with it */
+	const struct life *life;       /* its device as it is recorded, or NULL */
+	unsigned begin, end;           /* the lines of the row in that history */
+	unsigned stay_begin, stay_end; /* those of its whole stay */
+	bool has_part;                 /* The stay has a row for each loan, or had one. */
+	const struct row_plan *previous, *next; /* the adjacent rows of such a stay, or NULL */
+	/* the ids of the return before the row's part and of its own return, or zeros */
+	uint8_t opening[EVENT_ID_SIZE], closing[EVENT_ID_SIZE];
 	const struct row_plan *later; /* the next row with the same key, or NULL */
 	bool is_only; /* It is the only row of its device, and the last import had it too. */
 	bool is_undone;
-	bool is_mistake;  /* An answer calls the recorded exit a mistake. */
-	bool has_earlier; /* An earlier import has stored `earlier`. */
+	bool awaits_answer; /* The question about the recorded exit is open. */
+	bool is_mistake;    /* An answer calls the recorded exit a mistake. */
+	bool has_earlier;   /* An earlier import has stored `earlier`. */
 	struct row_hashes hashes, earlier;
 	struct fields links[2]; /* the events that give the device the identifiers that it lacks */
 	json_t *renumbering;    /* owned; the old and the new number or maker, or NULL */
@@ -133,9 +141,9 @@ struct register_import {
 	json_t *corrections;      /* NULL until the outcome is known */
 	unsigned count[REGISTER_COUNTS];
 	unsigned outcome[REGISTER_COUNTS]; /* those counts at the end of the plan */
-	bool is_repeated;     /* Half of the rows of the last import are still there. */
-	unsigned reused_rows; /* that have an answer */
-	unsigned supported;   /* a bit for each group of indicators that a row supports */
+	bool is_repeated;       /* Half of the rows of the last import are still there. */
+	unsigned row_questions; /* about single rows, apart from the open ones */
+	unsigned supported;     /* a bit for each group of indicators that a row supports */
 	struct cell_hashes cells;
 	struct buffer shelves; /* the id of an arrival and its placement, for each shelf to store */
 	struct copies copies;
@@ -219,6 +227,8 @@ int changes_open(struct register_import *r, struct fault *f);
 /* Hashes the cells of a row, and reads those of the last import of the stay with that arrival. */
 int changes_read(struct register_import *r, struct row_plan *p, const uint8_t *arrival,
 		 struct fault *f);
+/* Returns true if an import has stored the hashes of a row under that event. */
+bool changes_exist(struct register_import *r, const uint8_t *id);
 /* Returns true if the cell for a field differs from that of the last import. */
 bool changes_has(const struct row_plan *p, unsigned step, const char *field);
 /* Returns true if the last import had a value for that field. */
@@ -256,6 +266,10 @@ uint32_t id_family(const uint8_t *id);
 const struct life_line *line_find_marked(const struct lives *all, const struct life_line *line,
 					 unsigned kind);
 
+/* Returns the step that could have given a line, or ROW_STEPS if there is none, if the line is
+ * another member's, or if it no longer counts. */
+unsigned line_step(const struct life_line *line, const char *member);
+
 /* The last events of this workshop from one arrival to the next, by step. */
 struct logged_stay {
 	const struct life_line *own[ROW_STEPS];   /* those of a register */
@@ -265,6 +279,8 @@ struct logged_stay {
 	const struct life_line *edit;             /* the last edit of the device */
 	bool has_other;
 };
+/* Reads the stay that begins at line p->end, at most up to line `end`, and advances p->end. */
+struct logged_stay stay_read(const char *member, struct row_plan *p, unsigned end);
 /* Finds the stay from p->end on whose period overlaps that of the row, and sets p->begin and
  * p->end. */
 struct logged_stay stay_find(const char *member, struct row_plan *p);
@@ -276,12 +292,36 @@ int stay_delay_estimates(const char *member, struct row_plan *p, const struct lo
 /* Returns the day of the exit after which the device has not come back, or 0. */
 int64_t row_plan_until(const struct row_plan *p);
 
+/* --- register_loans.c: a row for each loan --- */
+
+/* Links two adjacent rows if the steps of the second follow the return of the first. */
+int row_plan_continue(struct row_plan *p, struct row_plan *earlier, struct fault *f);
+/* Narrows a stay, p->begin and p->end to the part that the row is about. For a row that continues
+ * another one, `stay` must be empty. */
+void stay_select_part(struct register_import *r, struct row_plan *p, struct logged_stay *stay);
+bool row_plan_has_opening(const struct row_plan *p);
+
 /* --- register_reuse.c: rows that are used again --- */
 
+/* Returns "mistake" or `other` if the mapping answers so, for this key or for all; else NULL. */
+const char *register_find_answer(const struct register_import *r, const char *key,
+				 const char *key_of_all, const char *other);
+/* Returns true once for each step of a row, unless the plan has enough questions about rows. */
+bool register_may_ask(struct register_import *r, struct register_row *row, unsigned step,
+		      bool is_open);
 /* Asks whether a changed exit was a mistake. If the device came back, plans its return, and removes
  * the earlier steps from `stay`. */
 int row_plan_check_reuse(struct register_import *r, struct row_plan *p, struct logged_stay *stay,
 			 struct fault *f);
+
+/* --- register_wipes.c: several wipes for one row --- */
+
+/* Chooses the wipes and the declaration of a row among those of its stay. Needs p->earlier. */
+void stay_choose_work(const char *member, struct row_plan *p, struct logged_stay *stay);
+/* Asks whether a failure that the row no longer states was a mistake. Unless it was, removes the
+ * failure from `stay`, so that it remains recorded. */
+void row_plan_check_failures(struct register_import *r, struct row_plan *p,
+			     struct logged_stay *stay);
 
 /* --- register_match.c: what to record --- */
 

@@ -263,7 +263,7 @@ static void write_stated(const struct register_import *r, const struct row_plan 
 static bool is_stated(const struct register_import *r, const struct row_plan *p, unsigned step,
 		      unsigned field)
 {
-	if (!(r->cells.stated[step] >> field & 1))
+	if (!(r->cells.stated[step] >> field & 1) || (field == DEVICE_TYPE && p->row->lacks_type))
 		return false;
 	if (!p->step[step].event.count)
 		return changes_may_withdraw(r, p, step, NULL);
@@ -330,6 +330,16 @@ int changes_read(struct register_import *r, struct row_plan *p, const uint8_t *a
 	p->has_earlier = rc > 0;
 	hash_row(r, p);
 	return rc < 0 ? -1 : 0;
+}
+
+bool changes_exist(struct register_import *r, const uint8_t *id)
+{
+	char name[NAME_SIZE];
+	struct buffer text = { .max = (size_t)ROW_STEPS * TRACKED_MAX * ENTRY_SIZE };
+	/* changes_read() reports a failure of the database. */
+	const int rc = fact_get_text(r->db, fact_name(id, name), &text, &(struct fault){ 0 });
+	buffer_clear(&text);
+	return rc > 0;
 }
 
 void changes_queue(struct register_import *r, const struct row_plan *p)

@@ -144,7 +144,7 @@ static bool ask_pair(struct register_import *r, const struct register_row *row, 
 		 _("The row of %s is gone, and the new row of %s has the same "
 		   "arrival and model. Is this a corrected number?"),
 		 former, row->key);
-	const char *answer = fields_value(&r->plan->map.values, key);
+	const char *answer = plan_use_value(r->plan, key);
 	answer = question_add(
 		r->plan,
 		(struct list_question){

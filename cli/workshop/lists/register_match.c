@@ -209,7 +209,8 @@ static int match_step(struct register_import *r, struct row_plan *p, unsigned ki
 		return match_recorded(r, p, kind, own, v, f);
 	const enum step_state found = find_state(v, s, kind, NULL);
 	/* Steps without a date may be equal before and after a return. */
-	const bool is_next = s->follows_return && (p->comeback.is_new || !s->stated.from);
+	const bool is_next = (s->follows_return && (p->comeback.is_new || !s->stated.from))
+			     || (s->joins_failure && found != STEP_RECORDED);
 	const enum step_state state = is_next ? STEP_UNKNOWN : found;
 	const bool is_fresh = r->plan->option.again || p->step->is_new || is_next;
 	if (state == STEP_RECORDED) {
@@ -367,11 +368,35 @@ static bool overlaps(const struct row_plan *first, const struct row_plan *second
 static const struct row_plan *find_conflict(const struct row_plan *p,
 					    const struct row_plan *earlier)
 {
-	if (earlier && overlaps(earlier, p))
+	/* The previous row may have been refused. */
+	if (p->previous && p->previous != earlier)
+		return p->previous;
+	if (earlier && !p->previous && overlaps(earlier, p))
 		return earlier;
-	const char *result = p->later ? fields_value(&p->later->step[ROW_WIPE].event, "result")
-				      : NULL;
+	const char *result = p->later && !p->next
+				     ? fields_value(&p->later->step[ROW_WIPE].event, "result")
+				     : NULL;
 	return result && strcmp(result, "success") != 0 && overlaps(p, p->later) ? p->later : NULL;
+}
+
+static int refuse_conflict(const struct row_plan *p, const struct row_plan *other, struct fault *f)
+{
+	if (other == p->previous)
+		return fault_set(
+			f, FAULT_INPUT,
+			"the row continues line %u, which is not recorded. Correct that line",
+			other->row->line);
+	if (other != p->later && row_step_is_loan(&other->step[ROW_EXIT]))
+		return fault_set(
+			f, FAULT_INPUT,
+			"line %u lends the same device. If it came back, write the date of its "
+			"return there, and only later steps in this row. Otherwise check both "
+			"serial numbers",
+			other->row->line);
+	return fault_set(f, FAULT_INPUT,
+			 "line %u has the same device at the same time. Check both serial "
+			 "numbers, or delete one row",
+			 other->row->line);
 }
 
 static int check_stay(const struct row_plan *p, const struct logged_stay *stay,
@@ -400,12 +425,25 @@ static const struct life_line *arrival_of(const struct logged_stay *stay)
 }
 
 /* The only row of a device keeps its stay, even if all its dates have changed. */
-static struct logged_stay find_period(const struct register_import *r, struct row_plan *p,
+static struct logged_stay find_period(struct register_import *r, struct row_plan *p,
 				      const struct row_plan *earlier)
 {
+	struct logged_stay stay = { 0 };
 	p->end = earlier && earlier->life == p->life ? earlier->end : 0;
-	const struct logged_stay stay = stay_find(r->batch->member, p);
-	return stay.from || !p->is_only ? stay : stay_find_saved(r->batch->member, p);
+	if (!p->previous)
+		stay = stay_find(r->batch->member, p);
+	if (!stay.from && p->is_only)
+		stay = stay_find_saved(r->batch->member, p);
+	stay_select_part(r, p, &stay);
+	return stay;
+}
+
+/* Returns the id under which the hashes of a row are stored, or NULL if that event is new. */
+static const uint8_t *find_first_id(const struct row_plan *p, const struct logged_stay *stay)
+{
+	if (row_plan_has_opening(p))
+		return p->opening;
+	return arrival_of(stay) ? line_id(arrival_of(stay)) : NULL;
 }
 
 /* After an edit of the device's number, only the stored hashes show which events are the row's. */
@@ -413,10 +451,37 @@ static int find_stay(struct register_import *r, struct row_plan *p, const struct
 		     struct logged_stay *stay, struct fault *f)
 {
 	*stay = find_period(r, p, earlier);
-	if (changes_read(r, p, arrival_of(stay) ? line_id(arrival_of(stay)) : NULL, f) < 0)
+	if (changes_read(r, p, find_first_id(p, stay), f) < 0)
 		return -1;
 	if (p->has_earlier && stay->has_other)
 		*stay = find_period(r, p, earlier);
+	stay_choose_work(r->batch->member, p, stay);
+	return 0;
+}
+
+static int match_steps(struct register_import *r, struct row_plan *p,
+		       const struct logged_stay *stay, const struct view *v, struct fault *f)
+{
+	/* A return on the row's date of arrival takes the place of that arrival. */
+	const bool begins_with_return = p->comeback.stated.from;
+	for (unsigned k = p->previous ? ROW_WIPE : begins_with_return;
+	     k < ROW_STEPS && !p->is_undone; k++) {
+		if (match_step(r, p, k, stay, v, f) < 0)
+			return -1;
+		if (p->step[k].is_new || stay->own[k])
+			p->hashes.of[k][OWN_FAMILY] = id_family(
+				p->step[k].is_new ? p->step[k].id : line_id(stay->own[k]));
+	}
+	const uint8_t *first = find_first_id(p, stay);
+	r->cells.has_new_hashes |= first && memcmp(&p->hashes, &p->earlier, sizeof p->hashes) != 0;
+	if (p->step->is_new || begins_with_return)
+		first = begins_with_return ? p->comeback.id : p->step->id;
+	if (first)
+		memcpy(p->row->arrival, first, EVENT_ID_SIZE);
+	const struct life_line *back = stay->own[ROW_RETURN] ? stay->own[ROW_RETURN] : stay->back;
+	memcpy(p->closing,
+	       back && !p->step[ROW_RETURN].is_new ? line_id(back) : p->step[ROW_RETURN].id,
+	       EVENT_ID_SIZE);
 	return 0;
 }
 
@@ -425,37 +490,21 @@ int row_plan_match(struct register_import *r, struct row_plan *p, const struct r
 {
 	const struct row_plan *conflict = find_conflict(p, earlier);
 	if (conflict)
-		return fault_set(f, FAULT_INPUT,
-				 "line %u has the same device at the same time. Check both serial "
-				 "numbers, or delete one row",
-				 conflict->row->line);
+		return refuse_conflict(p, conflict, f);
 	p->is_only = !earlier && !p->later && r->is_repeated && p->row->last_arrival;
+	p->is_undone = p->previous && p->previous->is_undone;
 	p->lives = &v->lives;
-	p->life = find_life(p->row, v);
+	p->life = p->previous ? p->previous->life : find_life(p->row, v);
 	struct logged_stay stay;
-	if (find_stay(r, p, earlier, &stay, f) < 0 || check_stay(p, &stay, v, f) < 0
+	if (find_stay(r, p, earlier, &stay, f) < 0
+	    || (!p->previous && check_stay(p, &stay, v, f) < 0)
 	    || match_number(p, arrival_of(&stay), &stay, f) < 0
 	    || row_plan_check_reuse(r, p, &stay, f) < 0
 	    || stay_delay_estimates(r->batch->member, p, &stay, f) < 0)
 		return -1;
-	const struct life_line *arrival = arrival_of(&stay);
-	/* A return on the row's date of arrival takes the place of that arrival. */
-	const bool begins_with_return = p->comeback.stated.from;
-	for (unsigned k = begins_with_return; k < ROW_STEPS && !p->is_undone; k++) {
-		if (match_step(r, p, k, &stay, v, f) < 0)
-			return -1;
-		if (p->step[k].is_new || stay.own[k])
-			p->hashes.of[k][OWN_FAMILY] =
-				id_family(p->step[k].is_new ? p->step[k].id : line_id(stay.own[k]));
-	}
-	r->cells.has_new_hashes |= arrival
-				   && memcmp(&p->hashes, &p->earlier, sizeof p->hashes) != 0;
-	if (p->step->is_new || begins_with_return)
-		memcpy(p->row->arrival, begins_with_return ? p->comeback.id : p->step->id,
-		       EVENT_ID_SIZE);
-	else if (arrival)
-		memcpy(p->row->arrival, line_id(arrival), EVENT_ID_SIZE);
-	if (!p->is_undone && changes_follow_edit(r, p, stay.edit, f) < 0)
+	row_plan_check_failures(r, p, &stay);
+	if (match_steps(r, p, &stay, v, f) < 0
+	    || (!p->is_undone && changes_follow_edit(r, p, stay.edit, f) < 0))
 		return -1;
-	return match_links(p, &stay, f);
+	return p->previous ? 0 : match_links(p, &stay, f);
 }

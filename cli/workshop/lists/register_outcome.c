@@ -64,9 +64,11 @@ static const struct {
 
 static bool is_corrected(const struct row_plan *p, const struct life_line *line)
 {
-	for (unsigned k = 0; k < ROW_STEPS; k++) {
-		if (p->step[k].old == line)
-			return true;
+	for (; p; p = p->previous) {
+		for (unsigned k = 0; k < ROW_STEPS; k++) {
+			if (p->step[k].old == line)
+				return true;
+		}
 	}
 	return false;
 }
@@ -88,14 +90,18 @@ static int compute_history(const struct register_import *r, const struct row_pla
 			   struct history *h, struct fault *f)
 {
 	int rc = 0;
-	for (unsigned k = p->begin; rc == 0 && k < p->end; k++) {
+	for (unsigned k = p->stay_begin; rc == 0 && k < p->stay_end; k++) {
 		const struct life_line *line = &p->life->line[k];
 		if (line_stands(line) && !is_corrected(p, line))
 			rc = history_add(h, line->input);
 	}
-	for (unsigned k = 0; rc == 0 && k <= ROW_STEPS; k++) {
-		if (add_pending(r, k ? &p->step[k - 1] : &p->comeback, k, h, f) < 0)
-			return -1;
+	while (p->previous)
+		p = p->previous;
+	for (unsigned order = 0; rc == 0 && p; p = p->next) {
+		for (unsigned k = 0; k <= ROW_STEPS; k++) {
+			if (add_pending(r, k ? &p->step[k - 1] : &p->comeback, order++, h, f) < 0)
+				return -1;
+		}
 	}
 	return rc < 0 || history_compute(h) < 0 ? fault_set(f, FAULT_IO, "no memory") : 0;
 }
@@ -181,7 +187,8 @@ int register_predict(struct register_import *r, const struct row_plan *p, struct
 {
 	struct history h = { 0 };
 	bool has_alarm = false;
-	const int rc = compute_history(r, p, &h, f);
+	/* A device with a row for each loan is counted at its last row. */
+	const int rc = p->next ? 0 : compute_history(r, p, &h, f);
 	if (rc == 0 && h.lives.count) {
 		r->count[fate_of(h.lives.life, r->batch->member)]++;
 		count_erasure(r, p, h.lives.life);

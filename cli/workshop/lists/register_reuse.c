@@ -85,12 +85,22 @@ static bool is_in_doubt(const struct register_import *r, const struct row_plan *
 
 /* --- the question --- */
 
-static const char *find_answer(const struct register_import *r, const char *key)
+const char *register_find_answer(const struct register_import *r, const char *key,
+				 const char *key_of_all, const char *other)
 {
-	const char *answer = fields_value(&r->plan->map.values, key);
-	answer = answer ? answer : fields_value(&r->plan->map.values, "reused:*");
-	return answer && (!strcmp(answer, "mistake") || !strcmp(answer, "returned")) ? answer
-										     : NULL;
+	const char *answer = plan_use_value(r->plan, key);
+	answer = answer ? answer : plan_use_value(r->plan, key_of_all);
+	return answer && (!strcmp(answer, "mistake") || !strcmp(answer, other)) ? answer : NULL;
+}
+
+bool register_may_ask(struct register_import *r, struct register_row *row, unsigned step,
+		      bool is_open)
+{
+	if (row->asked >> step & 1
+	    || (is_open ? r->plan->open : r->row_questions++) >= QUESTIONS_MAX)
+		return false;
+	row->asked |= (uint16_t)(1u << step);
+	return true;
 }
 
 /* The key has the day of the exit, so that an old answer never applies to the next exit. */
@@ -100,10 +110,9 @@ static const char *ask(struct register_import *r, const struct row_plan *p,
 	char key[2 * TEXT_MAX], text[4 * TEXT_MAX], subject[2 * TEXT_MAX], day[TIME_TEXT];
 	snprintf(key, sizeof key, "reused:%s:%s", p->row->key,
 		 date_text(line_day(left), 0, false, day));
-	const char *answer = find_answer(r, key);
-	if (p->row->is_asked || (answer ? r->reused_rows++ : r->plan->open) >= QUESTIONS_MAX)
+	const char *answer = register_find_answer(r, key, "reused:*", "returned");
+	if (!register_may_ask(r, p->row, ROW_EXIT, answer == NULL))
 		return answer;
-	p->row->is_asked = true;
 	snprintf(text, sizeof text,
 		 _("%s left on %s, but its row no longer has that exit. Was it a mistake, or did "
 		   "the device come back?"),
@@ -246,12 +255,15 @@ int row_plan_check_reuse(struct register_import *r, struct row_plan *p, struct l
 		forget_steps(p, last, stay);
 		return 0;
 	}
-	const char *answer = is_in_doubt(r, p, stay, last) ? ask(r, p, stay->left) : NULL;
-	if (!answer || !strcmp(answer, "mistake")) {
-		p->is_mistake = answer != NULL;
+	if (!is_in_doubt(r, p, stay, last))
 		return 0;
-	}
-	if (p->step->stated.from > line_day(stay->left) && changes_has(p, ROW_ARRIVAL, "date"))
+	const char *answer = ask(r, p, stay->left);
+	p->awaits_answer = !answer;
+	p->is_mistake = answer && !strcmp(answer, "mistake");
+	if (p->awaits_answer || p->is_mistake)
+		return 0;
+	if (!p->previous && p->step->stated.from > line_day(stay->left)
+	    && changes_has(p, ROW_ARRIVAL, "date"))
 		return begin_stay(r, p, stay, f);
 	forget_steps(p, last, stay);
 	return stay->back ? 0 : make_return(p, stay->left, f);

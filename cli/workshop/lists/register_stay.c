@@ -164,11 +164,15 @@ static bool is_of_member(const struct life_line *line, const char *member)
 	       && kind_by_tag(e->body_case) && e->body_case != TRAC__EVENT__BODY_CORRECTED;
 }
 
-/* Reads the stay that begins at line p->end, and advances p->end past it. */
-static struct logged_stay read_stay(const char *member, struct row_plan *p)
+unsigned line_step(const struct life_line *line, const char *member)
+{
+	return is_of_member(line, member) ? step_of(line->input->event) : ROW_STEPS;
+}
+
+struct logged_stay stay_read(const char *member, struct row_plan *p, unsigned end)
 {
 	struct logged_stay s = { 0 };
-	for (; p->end < p->life->line_count; p->end++) {
+	for (; p->end < end; p->end++) {
 		const struct life_line *line = &p->life->line[p->end];
 		if (!is_of_member(line, member))
 			continue;
@@ -190,7 +194,7 @@ struct logged_stay stay_find(const char *member, struct row_plan *p)
 	const unsigned start = p->end;
 	while (p->life && p->end < p->life->line_count) {
 		p->begin = p->end;
-		const struct logged_stay s = read_stay(member, p);
+		const struct logged_stay s = stay_read(member, p, p->life->line_count);
 		if (s.from == from || (until && s.until == until)
 		    || ((!s.until || from < s.until) && (!until || s.from < until)))
 			return s;
@@ -203,7 +207,7 @@ struct logged_stay stay_find_saved(const char *member, struct row_plan *p)
 {
 	for (p->end = 0; p->life && p->end < p->life->line_count;) {
 		p->begin = p->end;
-		const struct logged_stay s = read_stay(member, p);
+		const struct logged_stay s = stay_read(member, p, p->life->line_count);
 		const struct life_line *arrival = s.own[ROW_ARRIVAL] ? s.own[ROW_ARRIVAL]
 								     : s.other[ROW_ARRIVAL];
 		if (arrival && id_family(line_id(arrival)) == p->row->last_arrival)

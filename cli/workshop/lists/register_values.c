@@ -17,17 +17,12 @@
 
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
-#include "cli/workshop/files/cell.h"
+#include "cli/workshop/files/cell_date.h"
 #include "cli/workshop/files/report.h"
 #include "cli/workshop/lists/register.h"
-#include "proto/base/character.h"
 #include "proto/redaction/name.h"
 
-/* safe() does not shorten a text of this size. */
-#define SHOWN_KEY_SIZE 200
 #define KEY_SIZE_MAX (FIELD_NAME_SIZE + NAME_FOLDED_SIZE)
-/* The most questions about the values of one field. Further open ones follow after the answers. */
-#define VALUES_SHOWN_MAX 50
 /* With this many unknown donors, one answer may stand for most of them. */
 #define MANY_DONORS 4
 /* A person is asked about each remark on a wipe that has only a date, if there are so few. */
@@ -194,22 +189,6 @@ static const char *make_key(const char *field, const char *cell, char key[KEY_SI
 	return key;
 }
 
-/* Writes the key of a question. A terminal shows it unchanged, so it can be copied to a map. */
-static const char *make_shown_key(const char *field, const char *cell, char key[SHOWN_KEY_SIZE])
-{
-	size_t used = (size_t)snprintf(key, SHOWN_KEY_SIZE, "%s:", field);
-	for (unsigned size; *cell; cell += size) {
-		if (character_is_hidden(character_at(cell, &size)))
-			continue;
-		if (used + size >= SHOWN_KEY_SIZE)
-			break;
-		memcpy(key + used, cell, size);
-		used += size;
-	}
-	key[used] = '\0';
-	return key;
-}
-
 static const struct subject *subject_of(const json_t *entry)
 {
 	return &subjects[number_in(entry, "subject")];
@@ -249,14 +228,14 @@ static const char *find_mapped(const struct register_import *r, const char *fiel
 	const struct fields *values = &r->plan->map.values;
 	const size_t size = strlen(field);
 	make_key(field, cell, wanted);
-	make_key(field, make_shown_key(field, cell, key) + size + 1, shown);
+	make_key(field, spelling_make_key(field, cell, key) + size + 1, shown);
 	for (unsigned k = values->count; k-- > 0;) {
 		const char *name = values->at[k].name;
 		if (strncmp(name, wanted, size + 1) != 0)
 			continue;
 		make_key(field, name + size + 1, key);
 		if (!strcmp(key, wanted) || !strcmp(key, shown))
-			return values->at[k].value;
+			return plan_use_line(r->plan, &values->at[k]);
 	}
 	return NULL;
 }
@@ -266,26 +245,15 @@ const char *register_mapped_number(const struct register_import *r, const char *
 	return r->plan->map.values.count ? find_mapped(r, "siret", donor) : NULL;
 }
 
-/* An answer is stored under a hash, because its cell may contain a name. */
-static const char *hash_key(const char *key, char hex[2 * HASH_SIZE + 1])
-{
-	struct hash h;
-	hash_bytes(key, strlen(key), &h);
-	hex_write(hex, h.b, HASH_SIZE / 2);
-	return hex;
-}
-
 /* The type of a donor holds in all lists, and any other answer in one column of one list. */
 static const char *make_stored_key(const struct register_import *r, const json_t *entry,
 				   char hex[2 * HASH_SIZE + 1])
 {
-	char key[KEY_SIZE_MAX], title[TEXT_MAX + 1], whole[KEY_SIZE_MAX + 2 * TEXT_MAX];
+	char key[KEY_SIZE_MAX];
 	make_key(subject_of(entry)->field, text_in(entry, "cell"), key);
 	if (subject_of(entry) == &subjects[DONOR] && *text_in(entry, "cell"))
-		return hash_key(key, hex);
-	spelling_normalise(text_in(entry, "column"), title, sizeof title);
-	snprintf(whole, sizeof whole, "%s %s %s", r->plan->identity.id, title, key);
-	return hash_key(whole, hex);
+		return memory_hash_key(key, hex);
+	return memory_make_value_key(r->plan, text_in(entry, "column"), key, hex);
 }
 
 static const char *recall(const struct register_import *r, const struct subject *s, const char *hex)
@@ -452,10 +420,17 @@ static int learn_remarks(struct register_import *r, const struct row_wipe *wipe,
 	for (unsigned i = 0; (!*result || !strcmp(result, "success")) && i < l->columns; i++) {
 		const char *cell = list_text(l, i);
 		char text[TEXT_MAX + 1];
-		const enum remark_kind kind =
-			*cell && !r->plan->reading.doubt[i].ask
-				? remark_judge(cell, r->plan->reading.topic[i], wipe->is_implied)
-				: REMARK_NONE;
+		enum remark_kind kind = *cell && !r->plan->reading.doubt[i].ask
+						? remark_judge(cell, r->plan->reading.topic[i],
+							       wipe->is_implied)
+						: REMARK_NONE;
+		/* The initials after the date of a wipe may also be a code for its result. */
+		if (wipe->is_implied && !strcmp(l->column[i].is.field, "wiped_on")
+		    && cell_find_initials(cell)) {
+			kind = REMARK_PLAIN;
+			cell += cell_find_initials(cell);
+			cell += strspn(cell, " ");
+		}
 		if (kind == REMARK_NONE)
 			continue;
 		write_remark(&l->column[i], cell, text);
@@ -534,13 +509,13 @@ static int take_released_answer(const struct register_import *r, json_t *entry,
 		return 0;
 	for (unsigned k = lines->count; k-- > 0;) {
 		if (is_other_spelling(r, entry, &lines->at[k]))
-			return take_mapped(entry, lines->at[k].value, f);
+			return take_mapped(entry, plan_use_line(r->plan, &lines->at[k]), f);
 	}
 	make_folded_key(s->field, released_cell(entry), key);
 	if (!r->plan->identity.is_released || has_flag(entry, "is_answer")
 	    || json_object_get(reserved, key))
 		return 0;
-	const char *word = recall(r, s, hash_key(key, hex));
+	const char *word = recall(r, s, memory_hash_key(key, hex));
 	/* An answer that makes « Effacé: Non » a success was probably about another list. */
 	if (word && !r->plan->is_trial && !strcmp(word, "success") && !means(entry, "")
 	    && !means(entry, word) && title_in_register(text_in(entry, "column"), false))
@@ -782,7 +757,7 @@ static void ask_number(struct register_import *r, const json_t *entry)
 	if (!*cell || !strcmp(word, "individual") || *donor_read_number(cell, number)
 	    || find_known(&subjects[DONOR], cell))
 		return;
-	make_shown_key("siret", cell, key);
+	spelling_make_key("siret", cell, key);
 	snprintf(ask, sizeof ask, "%s (%s)", _("SIRET of the donor"), quote_text(cell).text);
 	question_add(
 		r->plan,
@@ -805,7 +780,7 @@ static void ask_value(struct register_import *r, const json_t *entry)
 		    r->plan, "status",
 		    N_("This column may state what became of the devices. What does it contain?")))
 		return;
-	make_shown_key(s->field, cell, key);
+	spelling_make_key(s->field, cell, key);
 	snprintf(subject, sizeof subject, "%s%s%s", lists_label(s->field, french), _(": "),
 		 cell_label(s, cell));
 	snprintf(ask, sizeof ask, "%s %s",

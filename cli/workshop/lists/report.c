@@ -164,7 +164,9 @@ void lists_find_doubts(const struct list *l, struct doubts *out)
 				"formula errors in column %s: %u, the first on line %u. These "
 				"cells are not recorded. Correct them in the spreadsheet",
 				  c->title, c->errors, c->errors_line);
-		if ((!c->passed || c->passed == PASSED_LOCK) && c->unread)
+		/* An unknown type of device is a question. */
+		if ((!c->passed || c->passed == PASSED_LOCK) && c->unread
+		    && (l->map->subject || strcmp(c->is.field, "device_type")))
 			fault_set(next(out), FAULT_INPUT,
 				"cells that cannot be read in column %s: %u, the first on line %u "
 				"(\"%s\"). Their rows are recorded without this field",
@@ -254,7 +256,8 @@ int report_outcome(const struct list_plan *i, struct fault *f)
 static uint64_t count_recorded(const struct list_plan *i)
 {
 	const struct list_counts *c = &i->count;
-	return i->batch->result.recorded + c->renumbering - c->mended - c->locks - c->described;
+	return i->batch->result.recorded + c->renumbering - c->mended - c->locks - c->described
+	       + c->retyped - c->retyping;
 }
 
 static json_t *recorded_json(const struct list_plan *i)

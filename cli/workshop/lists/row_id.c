@@ -201,8 +201,11 @@ int row_make_id(const struct list_plan *i, struct fields *l, struct made_id *id,
 	if (drop_errors(l) && list_row_id_add(member, NULL, l, id, f) < 0)
 		return -1;
 	id->released = released;
-	const struct kind *k = list_kind(&i->list);
-	if (k && cell_rule(k, "device_type") && row_take_type(l, f) < 0)
+	/* In a list with a column of kinds, the model never stands for an empty cell. */
+	const char *kind = fields_value(l, "kind");
+	const struct kind *k = kind ? kind_by_name(kind) : NULL;
+	if (k && cell_rule(k, "device_type") && (list_kind(&i->list) || types_has_unknown_word(i))
+	    && row_take_type(i, l, f) < 0)
 		return -1;
 	return lists_take_imeis(&i->list, l, f);
 }

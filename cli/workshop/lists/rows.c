@@ -207,7 +207,8 @@ static int read_rows(struct list_plan *i, struct fault *f)
 			rc = take_row(i, &l, f);
 		} else if (got < 0 && f->code == FAULT_INPUT) {
 			const struct fault why = *f;   /* the first reading has told it */
-			rc = lists_take_imeis(&i->list, &l, f) < 0 ? -1
+			rc = (types_has_unknown_word(i) && row_take_type(i, &l, f) < 0)
+				|| lists_take_imeis(&i->list, &l, f) < 0 ? -1
 				: reject_row(i, &l, &why, f);
 		} else {
 			rc = got < 0 ? -1 : 1;

@@ -5,6 +5,7 @@
 
 #include "cli/core/output/text.h"
 #include "cli/workshop/lists/internal.h"
+#include "proto/base/character.h"
 
 #define DIGITS "0123456789"
 #define HEX_DIGITS DIGITS "abcdefABCDEF"
@@ -30,6 +31,21 @@ void spelling_normalise(const char *text, char *out, size_t capacity)
 			out[used - 1] = (char)(out[used - 1] + 0x20);
 	}
 	out[used] = '\0';
+}
+
+const char *spelling_make_key(const char *field, const char *cell, char key[SHOWN_KEY_SIZE])
+{
+	size_t used = (size_t)snprintf(key, SHOWN_KEY_SIZE, "%s:", field);
+	for (unsigned size; *cell; cell += size) {
+		if (character_is_hidden(character_at(cell, &size)))
+			continue;
+		if (used + size >= SHOWN_KEY_SIZE)
+			break;
+		memcpy(key + used, cell, size);
+		used += size;
+	}
+	key[used] = '\0';
+	return key;
 }
 
 bool spelling_has_accents(const char *text)

@@ -321,15 +321,15 @@ case_memory_in_megabytes() {
 		device "5CG8TST63$n" ".events[0].body.memory_bytes == $((1 << (34 - n)))"
 	done
 }
-# optional_cells ROWS COLUMN: all rows arrive, and one warning names the column
+# optional_cells ROWS TEXT: all rows arrive, and one warning has the text
 optional_cells() {
 	import_list --dry-run don.csv
-	imported "[.doubts[].text | select(test(\"cannot be read in column $2\"))] | length == 1"
+	imported "[.doubts[].text | select(test(\"$2\"))] | length == 1"
 	import_list don.csv
 	imported ".recorded == $1 and .waiting == 0"
 }
-case_everyday_device_types() { optional_cells 8 Type; }
-case_purchase_date_unknown() { optional_cells 6 "Date d'achat"; }
+case_everyday_device_types() { optional_cells 8 'device_type:Client léger='; }
+case_purchase_date_unknown() { optional_cells 6 "cannot be read in column Date d'achat"; }
 
 # Each case runs in a subshell, so that one failure does not hide the others.
 failed=()

@@ -26,7 +26,6 @@ while IFS=';' read -r title cell; do
 	[ "$(grep -c "cannot be read in column $title: 2" "$WORK/err")" = 1 ] || fail "$title: $(cat "$WORK/err")"
 	assert_json '.devices[0].state == "received"' trac alpha show --json "5CG8TSTB$n"
 done <<-END
-	Type;soucoupe
 	Modèle;$long
 	Date d'achat;mars 2019
 	Date de réforme;bientôt

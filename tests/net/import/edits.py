@@ -1,10 +1,14 @@
-"""Changes the cells of generated lists, in all layouts of layouts.py, and checks two laws.
+"""Changes the cells of generated lists, in all layouts of layouts.py, and checks four laws.
 
 corrected  Importing a list and then its corrections gives the same devices, events, stock,
            indicators and certificates as importing only the last version, which a second node
-           does. Only a changed exit or number raises a question.
+           does. Only a changed exit or number, or a removed failure, raises a question.
 reused     If a row is used again for a device that came back, its exits stay, each is followed by
            a return, and the earlier wipe no longer counts.
+older      If an older copy is imported again, no failure vanishes without an answer. If it was
+           real, both wipes stand, their dates decide, and neither copy changes anything again.
+loans      With a row for each loan, in any order, the history has each loan and each wipe once,
+           after rows were added, inserted or corrected. A deleted row changes nothing.
 
 After each import, a further one records nothing.
 
@@ -17,13 +21,15 @@ import subprocess
 import sys
 from collections import Counter
 
-from layouts import (DICE, HAND_OVERS, HOME, LAYOUTS, SEED, WORK, Column, answer, day, is_erased,
-                     make_history, needs_answer, options, run, tick, trac, value, write)
+from layouts import (DICE, HAND_OVERS, HOME, LAYOUTS, PERSON, RESULT, SEED, START, WIPE, WORK,
+                     Column, Layout, answer, day, is_erased, make_history, needs_answer, options,
+                     run, tick, trac, value, write)
 
 FRESH = WORK + '/fresh'
 DIFFERENCES = []
 DONORS = ('Cabinet Arnaud', 'Garage Noguès')
-VALUES = {'donor': DONORS, 'type': ('Portable', 'Fixe', 'Smartphone', ''), 'maker': ('HP', 'Dell'),
+VALUES = {'donor': DONORS, 'maker': ('HP', 'Dell'),
+          'type': ('Portable', 'Fixe', 'Smartphone', '', 'Poste de travail', 'Périphérique', 'PC'),
           'memory': ('8 Go', '16 Go', ''), 'model': ('ProBook 450', 'Latitude 5490', ''),
           'result': ('OK', 'Échec', ''), 'is_ready': (True, False), 'shelf': ('A1', 'B2', '')}
 EXITS = {'sold': 'solidarity_sale', 'given': 'donation', 'lent': 'loan',
@@ -88,9 +94,10 @@ def correct(layout, device):
     return key
 
 
-def load(layout, history, lines, reuse='mistake', home=HOME):
+def load(layout, history, lines, reuse='mistake', failure='mistake', home=HOME):
     """Imports the list with true answers. Returns the keys of the questions about single rows."""
     path, asked = write(layout, history), []
+    truth = {'reused': reuse, 'failed': failure, 'corrects': 'yes'}
     while True:
         status, result, error = run('import', '--dry-run', path, *options(lines + asked), home=home)
         questions = [one for one in (result or {}).get('questions', []) if needs_answer(one)]
@@ -99,8 +106,8 @@ def load(layout, history, lines, reuse='mistake', home=HOME):
         known = set(lines)
         for one in questions:
             subject = one['key'].partition(':')[0]
-            if subject in ('reused', 'corrects'):
-                asked.append(f'{one["key"]}={reuse if subject == "reused" else "yes"}')
+            if subject in truth:
+                asked.append(f'{one["key"]}={truth[subject]}')
             else:
                 assert answer(layout, one) not in known, f'asked again: {one}'
                 lines += {answer(layout, one)} - set(lines)
@@ -160,7 +167,10 @@ def check_corrected(layout, history, lines):
             edits[id(device)].append(key)
         for question in load(layout, history, lines)[0]:
             key, fate = keys[question.split(':')[1].replace('-', '')]
-            assert key in ('fate', 'is_back', 'serial') or fate == 'lent', (question, key)
+            if question.startswith('failed:'):
+                assert key in ('result', 'serial'), (question, key)
+            else:
+                assert key in ('fate', 'is_back', 'serial') or fate == 'lent', (question, key)
     load(layout, history, lines, home=FRESH)
     for device in history:
         same(f'{name_of(layout, device)} after {edits[id(device)]}', describe(show(layout, device)),
@@ -221,6 +231,94 @@ def check_reused(layout, history, lines):
             assert (found['state'] == 'returned') == (device['fate'] == 'stock'), device
 
 
+def steps(device):
+    """Returns the day of each wipe, loan and return, with its result or kind."""
+    found, = trac('show', device['serial'])['devices']
+    return sorted((one['time'][:10], one['body'].get('result', one['kind']))
+                  for one in standing(found) if one['kind'] != 'identified'), found['data']
+
+
+def wipe_of(row):
+    return [(str(row['wipe']), 'success' if is_erased(row) else 'failure')] * bool(row['result'])
+
+
+def check_older():
+    layout, lines = LAYOUTS['manual'], []
+    older = make_history(('stock',))
+    newer = [{**one, 'result': 'OK' if one['result'] == 'Échec' else 'Échec',
+              'wipe': one['wipe'] + days(DICE.randrange(1, 300))} for one in older]
+    load(layout, older, lines)
+    load(layout, newer, lines, failure='real')
+    before = [steps(one) for one in older]
+    # A row that had a success refuses the list. One that had no wipe only gets a warning.
+    for result, status in ('OK', 65), ('', 0):
+        rows = [old if old['result'] == result else new for old, new in zip(older, newer)]
+        assert run('import', write(layout, rows), *options(lines))[0] == status * (rows != newer)
+        assert before == [steps(one) for one in older], 'a script has changed a wipe'
+    load(layout, older, lines, failure='real')
+    for copy in older, newer, older:
+        asked = {key.split(':')[1] for key in load(layout, copy, lines, failure='real')[0]}
+        assert asked <= {one['serial'] for one in copy if not one['result']}, 'asked again'
+        for old, new in zip(older, newer):
+            events, data = steps(old)
+            assert events == sorted([(str(old['arrival']), 'received'), *wipe_of(old),
+                                     *wipe_of(new)]), (old, new, events)
+            assert (data == 'erased') == is_erased(new), (old, new, data)
+
+
+LOANS = Layout([*START, WIPE, RESULT, Column('Date de prêt', 'lent_on', day('exit')),
+                Column('Date de retour', 'returned_on', day('back')), PERSON])
+
+
+def make_loans(device):
+    """A row has the wipe before its loan, or that after it. The last loan may not have ended."""
+    rows, start = [], device['arrival']
+    for number in range(DICE.randrange(2, 6)):
+        left = start + days(DICE.choice([10, 20]))
+        rows.append({**device, 'exit': left, 'back': left + days(30), 'person': f'Foyer {number}',
+                     'wipe': left + days(DICE.choice([-5, -5, 0, 33])),
+                     'result': DICE.choice(['OK', 'OK', 'Échec', ''])})
+        start = left + days(35)
+    rows[-1].update(DICE.choice([{}, {'back': None, 'wipe': left},
+                                 {'back': None, 'exit': None, 'person': ''}]))
+    return rows
+
+
+def load_loans(shown, recorded, lines):
+    rows = [row for one in shown for row in one]
+    asked, counts = load(LOANS, DICE.sample(rows, len(rows)), lines)
+    assert all(key.startswith('failed:') for key in asked), asked
+    for one in recorded:
+        right = [(str(one[0]['arrival']), 'received')]
+        for row in one:
+            right += wipe_of(row) + [(str(row[key]), kind) for key, kind in
+                                     (('exit', 'made_available'), ('back', 'returned')) if row[key]]
+        found = steps(one[0])[0]
+        assert found == sorted(right), (found, set(found) ^ set(right), len(rows))
+    return counts
+
+
+def check_loans():
+    lines, whole = [], [make_loans(one) for one in make_history(('lent',))]
+    shown = [[row for row in one if row is not one[-1] and DICE.random() < 0.7] or one[:1]
+             for one in whole]
+    load_loans(shown, shown, lines)
+    counts = load_loans(whole, whole, lines)
+    lent = sum(bool(one[-1]['exit']) and not one[-1]['back'] for one in whole)
+    assert (counts['lent'], counts['in_stock']) == (lent, len(whole) - lent), counts
+    for one in whole:
+        row = DICE.choice(one)
+        key = DICE.choice(['exit', 'back', 'wipe', 'result'])
+        if key == 'result':
+            row[key] = other(('OK', 'Échec', ''), row[key])
+        elif row[key] and row['wipe'] != row['exit']:
+            row[key] += days(DICE.choice([-1, 1]))
+    load_loans(whole, whole, lines)
+    for kept in slice(1, None), slice(-1), slice(-1, None), slice(1), slice(None):
+        shown = [one[kept] if one[kept][0]['exit'] else one for one in whole]
+        load_loans(shown, whole, lines)
+
+
 def main():
     edits, lists = Counter(), []
     for name in sys.argv[5:] or LAYOUTS:
@@ -238,6 +336,9 @@ def main():
     for name, *one in lists:
         print(f'seed {SEED}: {name}, used again', flush=True)
         check_reused(*one)
+    for check in check_older, check_loans:
+        print(f'seed {SEED}: {check.__name__}', flush=True)
+        check()
 
 
 main()

@@ -1,7 +1,7 @@
 """Writes generated histories in many layouts, and checks four laws of their import.
 
-truth    With truthful answers to the open questions, the stock, the exits and the erased devices
-         equal the history. A further import records nothing.
+truth    With truthful answers to the open questions, the stock, the exits, the erased devices,
+         the types and the recipients equal the history. A further import records nothing.
 stated   Each recorded day is in a cell of its row, or is marked as estimated. The preview has
          counted all events, returns and estimates.
 titles   After any title is renamed, the outcome is the same, or a question is open.
@@ -34,9 +34,11 @@ SNIPE = {'stock': 'Ready to Deploy', 'lent': 'Deployed', 'sold': 'Archived - sol
 RESULTS = {'OK': 'success', 'Échec': 'failure', '': 'none', 'oui': 'success', 'non': 'none',
            'x': 'success', 'checked': 'success', 'true': 'success', 'false': 'none',
            'Propre': 'success', 'Planté': 'failure'}
+TYPES = {'Portable': 'laptop', 'Ordi portable': 'laptop', 'Poste de travail': 'desktop',
+         'Périphérique': 'other', 'Ordinateur': 'laptop'}
 MEANINGS = {'status': {text: fate for words in (FRENCH, OWN_WORDS, GLPI, SNIPE)
                        for fate, text in words.items()} | {'(recipient)': 'given'},
-            'wipe_result': RESULTS}
+            'wipe_result': RESULTS, 'device_type': TYPES}
 ANSWERS = {'kind': 'history', 'undated': 'estimate', 'wipe_date': 'success', 'sheet': '*',
            'donor_type': 'company', 'price': '50', 'exit_in_stock': 'ignore'}
 MONTHS = ('janvier février mars avril mai juin juillet août septembre octobre novembre '
@@ -73,7 +75,7 @@ def make_history(fates):
             'fate': fate, 'exit': None if fate == 'stock' else left, 'model': 'ProBook 450',
             'price': DICE.choice([40, 85, 120]) if fate == 'sold' else '',
             'person': DICE.choice(['Foyer Lilas', 'Foyer Iris']) * (fate in HAND_OVERS),
-            'is_back': fate == 'stock' and number % 2 == 0})
+            'is_back': fate == 'stock' and number % 2 == 0, 'type': DICE.choice([*TYPES])})
     return history
 
 
@@ -116,6 +118,15 @@ def returned_on(device):
 
 def day_of_status(device):
     return day('exit')(device) or day('wipe')(device)
+
+
+def initialled(device):
+    initials = 'JP' if device['wipe'].day % 2 else '(M.L.)'
+    return f'{device["wipe"]:%d/%m/%y} {initials}' * is_erased(device)
+
+
+def person_if(fate):
+    return lambda device: device['person'] * (device['fate'] == fate)
 
 
 SERIAL = Column('N° de série', 'serial', value('serial'))
@@ -183,6 +194,13 @@ LAYOUTS = {
                                  'Passage au banc;Verdict;Suite donnée;Quand;Pour qui;Tarif',
                                  wipe_result=word('result', {'OK': 'Propre', 'Échec': 'Planté'}),
                                  status=word('fate', OWN_WORDS))),
+    'no-known-title': Layout(retitled('eqt_serial;eqt_fab;eqt_mod;dt_1;dt_2;eqt_res;eqt_pos;dt_3;;'
+                                      'eqt_pv')),
+    'initials-and-own-types': Layout([*START, WIPE._replace(cell=initialled), STATUS, EXIT, PRICE,
+                                      Column('Type', 'device_type', value('type'))]),
+    'recipient-for-each-fate': Layout([*START, WIPE, RESULT, STATUS, EXIT, PRICE, *(
+        Column(title, 'recipient', person_if(fate))
+        for title, fate in zip(('Acheteur', 'Bénéficiaire', 'Emprunteur'), HAND_OVERS))]),
 }
 
 
@@ -229,7 +247,8 @@ def needs_answer(question):
     """A script need not answer some questions that a person is asked."""
     return question['state'] == 'open' or (
         question['state'] == 'optional'
-        and question['key'].partition(':')[0] in ('price', 'wipe_date', 'exit_in_stock', 'column'))
+        and question['key'].partition(':')[0] in ('price', 'wipe_date', 'exit_in_stock', 'column',
+                                                  'device_type', 'failed'))
 
 
 def settle(layout, path):
@@ -261,21 +280,25 @@ def check_titles(layout, history, lines, counts):
         assert not any(map(column.cell, history)) or any(
             one['key'] == 'column:' + title for one in questions), f'{title} is not shown'
         # Without any other sign of an exit, nothing distinguishes a recipient from a remark.
-        if not any(map(needs_answer, questions)) and column.title != 'Donné à':
+        # Without its type, any device may hold data.
+        if not any(map(needs_answer, questions)) and column.title not in ('Donné à', 'Type'):
             now = result.get('history', {}).get('counts')
             assert (status, now) == (0, counts), f'{column.title} as {title}: {now}, not {counts}'
 
 
 def check_stated(layout, device, events):
-    cells = {str(column.cell(device)) for column in layout.columns}
+    cells = {str(column.cell(device)).partition(' ')[0] for column in layout.columns}
     for event in events:
         date = datetime.date.fromisoformat(event['time'][:10])
-        assert event.get('estimated') or cells & {f'{date:%d/%m/%Y}', f'{date}'}, (device, event)
+        forms = {f'{date:%d/%m/%Y}', f'{date:%d/%m/%y}', f'{date}'}
+        assert event.get('estimated') or cells & forms, (device, event)
 
 
 def check_truth(layout, history, counts):
     key = 'serial' if any(one.field == 'serial' for one in layout.columns) else 'tag'
     has_loans = any(one.field == 'returned_on' for one in layout.columns)
+    has_types = any(one.field == 'device_type' for one in layout.columns)
+    shares_recipient = sum(one.field == 'recipient' for one in layout.columns) > 1
     events = []
     for device in history:
         found, = trac('show', device[key])['devices']
@@ -287,6 +310,9 @@ def check_truth(layout, history, counts):
         right = {'stock': ['loan', 'returned'] * is_back, 'sold': ['solidarity_sale'],
                  'given': ['donation'], 'lent': ['loan'], 'recycled': ['weee_handed_over']}
         assert kinds == right[device['fate']], (device, kinds)
+        assert not has_types or found['type'] == TYPES[device['type']], (device, found['type'])
+        if shares_recipient and device['person']:
+            assert device['person'] in str(trac('household', device[key])), device
         # A borrower may have left data on the device.
         assert (found['data'] == 'erased') == (is_erased(device) and not is_back), device
     stock = {one['device'].replace('-', '') for one in trac('stock', '--limit', '9999')['devices']}

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# One kind of history in seventeen layouts: see layouts.py for the laws.
+# One kind of history in twenty layouts: see layouts.py for the laws.
 # area: import
 # cost: heavy
 set -euo pipefail

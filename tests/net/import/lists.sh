@@ -299,7 +299,7 @@ has CZCTSTUC3 '"received"'
 
 say "what cannot be read says its true cause, and what to do instead, which helps"
 list quoted.csv '"Lot/Numéro de série","Article"' '"5CG8TSTOD1","HP EliteBook 840 G5"'
-imported 65 'has no known column title ("Lot/Numéro de série", "Article"' "$WORK/quoted.csv"
+imported 65 'Lot/Numéro de série -> FIELD' "$WORK/quoted.csv"
 { cat "$WORK/came.map"; echo 'Lot/Numéro de série -> serial'; echo 'Article -> model'; } >"$WORK/odoo.map"
 imported 0 'recorded: 1' --map "$WORK/odoo.map" --date 2026-03-12 "$WORK/quoted.csv"
 imported 65 'neither a list with columns' "$WORK/mixed/notes.txt"

@@ -145,5 +145,48 @@ say "a date that replaces the word for a failure is a success"
 list '9TXM001;Dell;15/01/2026;Échec;En stock;;'
 import -q
 list '9TXM001;Dell;15/01/2026;19/05/2026;En stock;;'
+refused 65 failed:9TXM001:2026-01-15=mistake import
+map failed:9TXM001:2026-01-15=mistake
 outcome '[.corrected, .erased_by_date] == [1, 1]'
 has 9TXM001 erased '05-19 data'
+
+say "an older copy does not restore the success that an undated failure has replaced"
+list '9TXM001;Dell;15/01/2026;Échec;En stock;;'
+import -q
+list '9TXM001;Dell;15/01/2026;19/05/2026;En stock;;'
+map 'failed:*=real'
+for _ in 1 2; do outcome '[.new, .corrected] == [0, 0]'; done
+assert_json '.devices[0].data != "erased"' trac shop show 9TXM001 --json
+
+say "nor does it move a failure before a success"
+TITLES="N° de série;Marque;Date d'entrée;Date d'effacement;Effacement"
+map
+list '9TXN001;Dell;15/01/2026;06/11/2026;Échec'
+import -q
+wipe 9TXN001
+list '9TXN001;Dell;15/01/2026;19/01/2026;Échec'
+refused 65 failed:9TXN001:2026-11-06=real import
+
+say "the row after a loan may have a later arrival or none, a tick, and any exit"
+TITLES="N° de série;Marque;Date d'entrée;Effacé;Statut;Date de sortie;Date de retour;Remarques"
+LOAN='Dell;15/01/2026;Oui;En stock;20/02/2026;20/03/2026;'
+list '9TXP001;Dell;20/03/2026;Oui;Donné;20/04/2026;;sans chargeur' "9TXP001;$LOAN" "9TXP002;$LOAN" \
+	'9TXP002;Dell;;;Prêté;20/04/2026;;' "9TXP003;$LOAN" '9TXP003;Dell;15/01/2026;;En stock;;;'
+outcome '[.given, .lent, .in_stock, .alarms, .new] == [1, 1, 1, 1, 15]'
+has 9TXP001 erased '01-15 data, 02-20 made, 03-20 retu, 03-20 data, 04-20 made'
+says 'sans chargeur' trac shop show 9TXP001
+outcome '[.new, .corrected, .withdrawn] == [0, 0, 0]'
+
+say "an undone import of such rows is repeated only with --again"
+list "9TXP004;$LOAN" '9TXP004;Dell;15/01/2026;;Donné;20/04/2026;;'
+size=$(trac shop status --json | jq .own_size)
+import -q
+trac shop undo "shop/$size-$((size + 4))" >/dev/null
+outcome '.new == 0'
+import -q --again
+has 9TXP004 to_erase '01-15 data, 02-20 made, 03-20 retu, 04-20 made'
+
+say "a row that does not follow the return is refused for that reason"
+list "9TXP005;$LOAN" '9TXP005;Dell;15/01/2026;;Prêté;15/03/2026;;' "9TXP006;$LOAN" "9TXP006;$LOAN"
+refused 65 'line 2 lends the same device' import
+has 9TXP006 to_erase '01-15 data, 02-20 made, 03-20 retu'

@@ -142,8 +142,9 @@ def main():
         for row in changed:
             DICE.choice([set_serial, set_arrival, set_wipe, set_exit, len])(row)
         with open(out.name, 'w') as answers:
-            print('reused:*=mistake', *(f'corrects:{row["serial"]}=yes' for row in changed
-                                        if row['serial'] not in serials), sep='\n', file=answers)
+            print('reused:*=mistake', 'failed:*=mistake',
+                  *(f'corrects:{row["serial"]}=yes' for row in changed
+                    if row['serial'] not in serials), sep='\n', file=answers)
         rows.append(new_row())
         DICE.shuffle(rows)
         check(rows, '--map', out.name)

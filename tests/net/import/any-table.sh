@@ -1,0 +1,110 @@
+#!/usr/bin/env bash
+# Any table of devices reaches the dialogue. Columns share a field, and sheets are chosen once.
+# area: import
+# cost: light sanitized
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+export COLUMNS=100
+
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+FILE=$WORK/list.csv
+list() { printf '%s\n' "$@" >"$FILE"; }
+map() { printf '%s\n' "$@" >"$WORK/map"; }
+import() { trac shop import --map "$WORK/map" "$FILE" "$@" </dev/null; }
+# talk ANSWER...: imports at a terminal
+talk() {
+	python3 "$PYTHONPATH/typist.py" "$@" -- "$BIN/trac" --home "$WORK/shop" import \
+		--map "$WORK/map" "$FILE"
+}
+# workbook SHEET...: each argument has a name and rows, separated by "|"
+workbook() {
+	FILE=$WORK/list.ods
+	python3 - "$FILE" "$@" <<-'END'
+		import sys, zipfile
+		def row(text):
+		    cell = '<t:table-cell><x:p>{}</x:p></t:table-cell>'
+		    cells = map(cell.format, text.split(';'))
+		    return f'<t:table-row>{"".join(cells)}</t:table-row>'
+		sheets = ''.join(f'<t:table t:name="{name}">{"".join(map(row, rows))}</t:table>'
+		                 for name, *rows in (one.split('|') for one in sys.argv[2:]))
+		with zipfile.ZipFile(sys.argv[1], 'w') as out:
+		    out.writestr('content.xml', f'<d xmlns:table="t" xmlns:text="x">{sheets}</d>'
+		                 .replace('t:', 'table:').replace('x:p', 'text:p'))
+	END
+}
+is_here() { assert_json '.devices[0].state == "received"' trac shop show "$1" --json; }
+map kind=received donor_type=individual date=2026-01-05
+
+say "if no title is known, a person chooses the column, and is not asked again"
+list 'Parc 2025' 'eqt_mod;eqt_no2;eqt_serial' 'Latitude 5480;1;8TXE001' 'Latitude 7490;2;8TXE002'
+refused 65 'TITLE -> serial' import
+says 'Enter: 3 eqt_serial' talk '' serial yes
+is_here 8TXE002
+echo 'Latitude 7490;3;8TXE003' >>"$FILE"
+exits 0 talk
+is_here 8TXE003
+
+say "the first row of a table without titles is a device"
+list '8TXE004,HP,x' '8TXE005,HP,y'
+exits 0 talk 1 serial yes
+is_here 8TXE004
+list 'AB1234,8TXE006,x' 'AB1235,8TXE007,y'
+exits 0 talk 2 serial yes
+is_here 8TXE006
+
+say "an identifier may have empty cells"
+list 'Marque;Serial Num' 'HP;8TXE008' 'HP;' 'HP;8TXE009'
+exits 1 talk '' serial yes
+is_here 8TXE009
+assert_json '.items | length == 1' trac shop review --json
+
+say "so may the sheets of a workbook"
+workbook 'Un|eqt_a;eqt_b|x;8TXE010|y;8TXE011' 'Deux|eqt_a;eqt_b|x;8TXE012|y;8TXE013'
+exits 0 talk 1 '' serial yes
+is_here 8TXE013
+
+say "each sheet keeps its own column of recipients, and all sheets are chosen once"
+map kind=history donor_type=company
+TITLES="N° de série;Marque;Date d'entrée;Date de sortie"
+SHEETS=("Donnés|$TITLES;Foyer|8TXG001;HP;15/01/2026;20/02/2026;Lilas"
+	"Prêtés|$TITLES;Emprunteur|8TXG002;HP;15/01/2026;20/02/2026;Iris"
+	"Loués|$TITLES;Chez|8TXG003;HP;15/01/2026;20/02/2026;Jasmin")
+workbook "${SHEETS[@]}"
+echo status:Loués=rented >>"$WORK/map"
+exits 0 talk 1 5 recipient 6 recipient 7 recipient yes
+says Lilas trac shop household 8TXG001
+says Iris trac shop household 8TXG002
+says Jasmin trac shop household 8TXG003
+workbook "${SHEETS[@]}" "Stock|$TITLES|8TXG004;HP;15/01/2026;"
+assert_json '.history.counts | [.new, .corrected] == [1, 0]' import --json
+
+say "a single sheet is remembered until the workbook gains another"
+TITLES="S/N;Fabricant;Reçu le;Statut"
+SHEETS=("2025|$TITLES|8TXH001;HP;15/01/2025;En stock" "2026|$TITLES|8TXH002;HP;15/01/2026;En stock")
+workbook "${SHEETS[@]}"
+exits 0 talk 3 yes
+exits 0 talk yes
+exits 1 trac shop show 8TXH001
+workbook "${SHEETS[@]}" "2027|$TITLES|8TXH003;HP;13/01/2027;En stock"
+exits 0 talk 1 yes
+is_here 8TXH003
+
+say "an answer displaces an earlier one only if a row fills both columns"
+FILE=$WORK/list.csv
+TITLES="N° de série;Marque;Date d'entrée;Statut;Date de sortie;Foyer;Chez;Vu par"
+ROW='HP;15/01/2026;Donné;20/02/2026'
+list "$TITLES" "8TXJ001;$ROW;Lilas;;Paul" "8TXJ002;$ROW;;Iris;Paul"
+exits 0 talk 8 recipient 6 recipient 7 recipient yes
+says Lilas trac shop household 8TXJ001
+says Iris trac shop household 8TXJ002
+list "$TITLES" "8TXJ001;$ROW;Lilas;Jasmin;Paul" "8TXJ002;$ROW;;Iris;Paul"
+refused 65 'in a file for --map' import
+
+say "a date may have initials, which are no result"
+list "N° de série;Marque;Date d'entrée;Date d'effacement" '8TXK001;HP;15/01/26 ML;19/01/26 JP' \
+	'8TXK002;HP;15/01/26;19/01/26 KO' '8TXK003;HP;15/01/26;19/01/26 HS'
+assert_json '(.history.counts | [.erased_by_date, .refused] == [1, 2])
+	and any(.doubts[].text; test("8TXK001"))' eval 'import --json || true'

@@ -1,0 +1,107 @@
+#!/usr/bin/env bash
+# An unknown type of device is a question, and its answer corrects what 1.5.0 omitted or guessed.
+# area: import
+# cost: light
+# releases: 1.5.0
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+need_released
+export COLUMNS=100
+
+# list NAME PREFIX TITLES CELLS: four devices, whose rows end with these cells
+list() {
+	printf '%s\n' "N° de série;Marque;Type;Modèle$3" "${2}1;Acer;Ordi portable;Aspire 5$4" \
+		"${2}2;Lenovo;Périphérique;Station d'accueil ThinkPad$4" \
+		"${2}3;Dell;Ordinateur;OptiPlex 3050$4" \
+		"${2}4;Dell;;Latitude 5480$4" >"$WORK/$1.csv"
+}
+map() { printf '%s\n' "${@:2}" >"$WORK/$1.map"; }
+import() { trac shop import --map "$WORK/$1.map" "$WORK/$1.csv" "${@:2}" </dev/null; }
+types_are() {
+	local n found=
+	for n in 1 2 3 4; do
+		found+=" $(trac shop show "$1$n" --json | jq -r '.devices[0].type')"
+	done
+	[ "$found" = " $2" ] || fail "$1: the types are$found, not $2"
+}
+arrives_once() {
+	assert_json '[.devices[0].events[] | select(.kind == "received"
+		and (.notes | index("corrected") | not))] | length == 1' trac shop show "$1" --json
+}
+DONOR=(kind=received donor_type=company date=2026-01-05)
+ANSWERS=('device_type:Ordi portable=laptop' device_type:Périphérique=other)
+declare -A prefix=([own]=8TXA00 [donor]=8TXB00 [disks]=8TXC00)
+list own 8TXA00 ";Date d'entrée;RAM;Reconditionné le;Statut;Date de sortie;Public" \
+	';05/01/2026;8 Go;08/01/2026;Donné;02/02/2026;low_income'
+list donor 8TXB00 '' ''
+list disks 8TXC00 ';Type disque 1' ';SSD'
+map own kind=history donor_type=company
+map donor "${DONOR[@]}"
+map disks "${DONOR[@]}"
+BIN=${release[1.5.0]}
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+for name in own donor disks; do import $name -q; done
+trac shop edit 8TXB002 'model=Dock ThinkPad' >/dev/null
+stop shop
+BIN=$TODAY
+start shop
+
+for name in own donor disks; do
+	say "$name: without an answer, a script is warned, and the recorded types stay"
+	assert_json '.recorded == 0 and any(.doubts[].text; test("device_type:Ordi portable="))' \
+		import $name --json
+	assert_json '.devices[0].type == "laptop"' trac shop show "${prefix[$name]}2" --json
+	say "$name: the answers correct them once, and are remembered"
+	cp "$WORK/$name.map" "$WORK/plain"
+	printf '%s\n' "${ANSWERS[@]}" >>"$WORK/$name.map"
+	assert_json '.recorded > 0 and all(.doubts[].text; test("type|mapping") | not)' \
+		import $name --json
+	types_are "${prefix[$name]}" 'laptop other desktop laptop'
+	assert_json '.recorded == 0' import $name --json
+	cp "$WORK/plain" "$WORK/$name.map"
+	assert_json '.recorded == 0 and all(.doubts[].text; test("type") | not)' import $name --json
+	say "$name: another answer replaces the first"
+	echo 'device_type:Ordi portable=tablet' >>"$WORK/$name.map"
+	import $name -q
+	types_are "${prefix[$name]}" 'tablet other desktop laptop'
+	arrives_once "${prefix[$name]}1"
+done
+assert_json '.figures[0].numerator == 3' trac shop indicators I03 --json
+
+say "a later edit of the type stays"
+trac shop edit 8TXB002 device_type=laptop >/dev/null
+assert_json '.recorded == 0' import donor --json
+
+say "a model never overrules a filled cell, and a donor can be added meanwhile"
+list new 8TXD00 ';Lieu' ';Muret'
+map new "${DONOR[@]}"
+import new -q
+import new -q --donor 21310395500018
+types_are 8TXD00 'null null desktop laptop'
+arrives_once 8TXD002
+
+say "a person is asked, and may leave the type to the model"
+list asked 8TXE00 ';Bureau' ';B12'
+map asked "${DONOR[@]}" donor_siret=21310395500018 donor_data=
+exits 0 python3 "$PYTHONPATH/typist.py" 2 computer yes -- \
+	"$BIN/trac" --home "$WORK/shop" import --map "$WORK/asked.map" "$WORK/asked.csv"
+types_are 8TXE00 'laptop laptop desktop laptop'
+
+say "the lines of a mapping that apply to nothing are reported"
+map donor "${DONOR[@]}" device_type:Ordi_fixe=desktop 'Tipe -> device_type' 'Marque -> maker'
+refused 0 'remove them: Tipe -> device_type; device_type:Ordi_fixe=desktop' import donor
+map own status:Parti=given status:Donné=given
+refused 0 'in this list: 1. Check their spelling, or remove them: status:Parti=given' import own
+
+say "a second column of types is not dropped in silence"
+printf '%s\n' 'serial;maker;type;device_type' '8TXF00'{1,2}';HP;Informatique;laptop' \
+	'8TXF00'{3,4}';HP;Fixe;tablet' >"$WORK/two.csv"
+map two "${DONOR[@]}"
+refused 0 'device_type -> device_type' import two
+map two "${DONOR[@]}" 'device_type -> device_type'
+import two -q
+types_are 8TXF00 'laptop laptop tablet tablet'
+arrives_once 8TXF003
