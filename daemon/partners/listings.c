@@ -150,7 +150,7 @@ const char *partners_member_commune(const struct partners *self, const struct me
 	const Trac__Listing *l = partners_find_listing(self, m);
 	char department[4];
 	commune_department(l ? l->commune : "", department);
-	return *department ? l->commune : m->commune;
+	return l && *department ? l->commune : m->commune;
 }
 
 int64_t partners_last_contact_ms(const struct partners *self, const struct member *m)
