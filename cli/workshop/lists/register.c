@@ -144,16 +144,23 @@ static int read_row(struct register_import *r, struct fault *f)
 	return register_learn(r, &row->cells, f) < 0 ? -1 : 1;
 }
 
-/* The row of a further loan may lack the arrival. */
-static const char *find_first_date(const struct register_row *row)
+/* Returns the date on which the device first leaves, or "". */
+static const char *find_exit_date(const struct register_row *row)
 {
-	static const char *const fields[] = { "arrived_on", "lent_on",     "left_on", "given_on",
-					      "sold_on",    "recycled_on", "wiped_on" };
+	static const char *const fields[] = { "lent_on", "left_on", "given_on", "sold_on",
+					      "recycled_on" };
 	for (size_t k = 0; k < sizeof fields / sizeof *fields; k++) {
 		if (cell_has_date(fields_value(&row->cells, fields[k])))
 			return fields_value(&row->cells, fields[k]);
 	}
 	return "";
+}
+
+/* The row of a further loan may lack the arrival. */
+static const char *find_first_date(const struct register_row *row)
+{
+	const char *arrival = fields_value(&row->cells, "arrived_on");
+	return arrival ? arrival : find_exit_date(row);
 }
 
 /* Sorts the loans that have ended before the other rows with the same arrival. */
@@ -175,12 +182,11 @@ static int compare_rows(const void *left, const void *right)
 	return order ? order : (a->line > b->line) - (a->line < b->line);
 }
 
-/* Returns true if the first row has a loan that has ended, and the second another step. */
-static bool has_other_loan(const struct register_row *a, const struct register_row *b)
+/* Returns true if the second row has an exit after the return in the first. */
+static bool has_next_exit(const struct register_row *a, const struct register_row *b)
 {
-	const char *x = fields_value(&a->cells, "lent_on"), *y = fields_value(&b->cells, "lent_on");
-	return fields_value(&a->cells, "returned_on") && compare_returns(a, b)
-	       && !(x && y && !strcmp(x, y));
+	const char *back = fields_value(&a->cells, "returned_on"), *left = find_exit_date(b);
+	return cell_has_date(back) && strcmp(left, back) >= 0;
 }
 
 /* A device that was in stock at the end of a year is copied to the next sheet. */
@@ -191,7 +197,7 @@ static void find_repeated_stays(struct register_import *r)
 	for (struct register_row *row = r->row; l->tabs > 1 && row < r->row + r->row_count; row++) {
 		const char *day = fields_value(&row->cells, "arrived_on");
 		const char *before = kept ? fields_value(&kept->cells, "arrived_on") : NULL;
-		if (day && before && !strcmp(day, before) && !has_other_loan(kept, row)
+		if (day && before && !strcmp(day, before) && !has_next_exit(kept, row)
 		    && !strcmp(row->key, kept->key) && !row->is_refused
 		    && list_tab(l, row->line) != list_tab(l, kept->line)) {
 			if (!strcmp(register_meaning(r, "status", row_status(&kept->cells)),

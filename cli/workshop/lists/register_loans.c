@@ -26,6 +26,21 @@ static bool repeats_arrival(const struct row_plan *p, const struct row_plan *ear
 	return earlier || !p->step->stated.from;
 }
 
+/* Returns true for the dated work of an earlier row, which a copy of that row still has. */
+static bool repeats_work(const struct row_plan *p, unsigned kind, const struct row_plan *earlier)
+{
+	const struct row_step *s = &p->step[kind];
+	const char *result = fields_value(&s->event, "result");
+	for (; earlier && kind < ROW_EXIT && s->stated.from; earlier = earlier->previous) {
+		const struct row_step *same = &earlier->step[kind];
+		const char *other = fields_value(&same->event, "result");
+		if (same->stated.from == s->stated.from
+		    && (!result || (other && !strcmp(result, other))))
+			return true;
+	}
+	return false;
+}
+
 static bool follows(const struct row_plan *p, const struct row_plan *earlier)
 {
 	const int64_t last = find_last_day(earlier);
@@ -36,7 +51,10 @@ static bool follows(const struct row_plan *p, const struct row_plan *earlier)
 	    || (!is_repeated && p->step->stated.until < earlier->step[ROW_RETURN].day)
 	    || (exit->stated.from && exit->stated.until <= earlier->step[ROW_EXIT].day))
 		return false;
-	for (const struct row_step *s = &p->step[ROW_WIPE]; s < p->step + ROW_STEPS; s++) {
+	for (unsigned k = ROW_WIPE; k < ROW_STEPS; k++) {
+		const struct row_step *s = &p->step[k];
+		if (repeats_work(p, k, earlier))
+			continue;
 		if (s->stated.from && s->stated.until < last)
 			return false;
 		has_step |= s->event.count > 0;
@@ -51,7 +69,12 @@ int row_plan_continue(struct row_plan *p, struct row_plan *earlier, struct fault
 	if (strcmp(p->row->key, earlier->row->key) != 0 || !follows(p, earlier))
 		return 0;
 	const int64_t last = find_last_day(earlier);
-	for (struct row_step *s = &p->step[ROW_WIPE]; s < p->step + ROW_STEPS; s++) {
+	for (unsigned k = ROW_WIPE; k < ROW_STEPS; k++) {
+		struct row_step *s = &p->step[k];
+		if (repeats_work(p, k, earlier)) {
+			fields_clear(&s->event);
+			*s = (struct row_step){ 0 };
+		}
 		if (s->event.count && s->day < last && row_step_set_day(s, last, f) < 0)
 			return -1;
 	}

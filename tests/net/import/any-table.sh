@@ -92,6 +92,13 @@ workbook "${SHEETS[@]}" "2027|$TITLES|8TXH003;HP;13/01/2027;En stock"
 exits 0 talk 1 yes
 is_here 8TXH003
 
+say "the next year's copy of a row may have the next loan, beside the old wipe"
+TITLES="Série;Constructeur;Arrivée;Effacé le;Statut;Prêté le;Rendu le"
+workbook "2025|$TITLES|8TXL001;HP;15/01/2025;19/01/2025;En stock;20/02/2025;20/03/2025" \
+	"2026|$TITLES|8TXL001;HP;15/01/2025;19/01/2025;Prêté;20/02/2026;"
+assert_json '.history.counts | [.new, .lent, .alarms] == [5, 1, 1]' import --json --sheet '*'
+assert_json '.recorded == 0' import --json
+
 say "an answer displaces an earlier one only if a row fills both columns"
 FILE=$WORK/list.csv
 TITLES="N° de série;Marque;Date d'entrée;Statut;Date de sortie;Foyer;Chez;Vu par"
