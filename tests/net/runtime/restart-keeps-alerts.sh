@@ -76,6 +76,8 @@ start authority
 wait_for 90 "one answer ends the quarantine" field_is mer quarantine false
 
 say "a quarantine has an alert, even if its cause was found before the last start"
+receive pont PONT000000
+wait_for 60 "pont has signed once" shows authority PONT000000
 add_absent_peer pont mer
 stop pont
 cp -a "$WORK/pont" "$WORK/pont.image"
