@@ -266,7 +266,7 @@ static int64_t sort_key(const struct region *r, const struct workshop *w, enum c
 {
 	const int64_t left = (int64_t)number_in(w->row, "left_with_data");
 	const int64_t key[COLUMNS] = {
-		[BY_URGENCY] = 2 * left + w->is_silent,
+		[BY_URGENCY] = 4 * left + 2 * w->is_silent + (number_in(w->row, "overdue") > 0),
 		[BY_CONTACT] = w->contact_ms,
 		[BY_RECORD] = w->recorded_ms,
 		[BY_COLLECTED] = (int64_t)year_sum(r, w, COLLECTED).count,
@@ -317,6 +317,8 @@ static void write_situation(struct visit *v, const struct workshop *w)
 	html(v, "<td>%s", left ? ui_badge(UI_RISK UI_LOUD, "", text) : "");
 	if (w->is_silent)
 		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_WARN, "", _("Silent")));
+	else if (number_in(w->row, "overdue"))
+		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_WARN, "", _("Totals overdue")));
 	else if (!left)
 		html(v, "%s", ui_badge(UI_OK, "", _("Up to date")));
 	html(v, "</td>");

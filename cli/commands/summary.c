@@ -346,12 +346,18 @@ static void print_workshops(struct context *c, const struct indicator_table *t,
 	buffer_clear(&reasons);
 }
 
-/* Prints the reasons that no workshop can remove. */
+/* Prints the reasons that belong to no workshop's line. */
 static void print_other_reasons(struct context *c, const struct indicator_table *t,
-				bool has_reports)
+				const struct gap_list *list)
 {
 	const Trac__IndicatorReply *r = t->reply;
 	char text[NUMBER_TEXT], day[TIME_TEXT];
+	bool is_explained = !r->any_silent;
+	for (unsigned i = 0; i < list->count; i++)
+		is_explained |= list->at[i].silent_days || list->at[i].is_incomplete;
+	if (!is_explained) /* A workshop has no row if all its events are in doubt. */
+		wrap_format(c->out, "\n%s\n",
+			    _("Some records are missing or in doubt (see trac evidence)."));
 	if (r->large)
 		wrap_format(c->out,
 			    _("\nDevices that are left out, because they have too many events: "
@@ -359,7 +365,7 @@ static void print_other_reasons(struct context *c, const struct indicator_table 
 			    number_text(r->large, c->french, text));
 	if (!lacks_households(t))
 		return;
-	if (!has_reports && r->all_unattributed)
+	if (!list->has_reports && r->all_unattributed)
 		wrap_format(c->out, "\n%s\n",
 			    _("Only hubs know the households of all workshops. For those of this "
 			      "workshop, add --member and its name."));
@@ -387,7 +393,7 @@ int summary_print_gaps(struct context *c, const struct indicator_table *table, s
 	const int rc = gaps_query(table->request.home, &table->message, &list, f);
 	if (rc == 0) {
 		print_workshops(c, table, &list);
-		print_other_reasons(c, table, list.has_reports);
+		print_other_reasons(c, table, &list);
 	}
 	gaps_clear(&list);
 	return rc;

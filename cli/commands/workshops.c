@@ -46,7 +46,8 @@ const struct verb verb_workshops = {
 	.json = "{\"workshops\": [{\"name\", \"title\", \"department\", \"region\",\n"
 		" \"commune\", \"version\": \"1.6.0\", \"1.5.0 or older\" or null, \"last_contact\": time or null,\n"
 		" \"collected\": N, \"refurbished\": N, \"given\": N, \"recorded\": time or null,\n"
-		" \"missing\": string, \"ready\": N, \"stock\": {TYPE: N}, \"left_with_data\": N}]}",
+		" \"missing\": string, \"ready\": N, \"stock\": {TYPE: N}, \"left_with_data\": N,\n"
+		" \"overdue\": N hand-overs of past months that no monthly report covers}]}",
 	.option = option,
 	.paged = true,
 	.run = run,

@@ -7,33 +7,26 @@
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "cli/core/indicators/indicators.h"
-#include "cli/core/output/clock.h"
 #include "cli/terminal/rows.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/reflect.h"
 #include "proto/indicators/indicators.h"
-#include "proto/publication/publication.h"
 #include "proto/wire/unpack.h"
-
-#define DAY_MS (INT64_C(24) * 3600 * 1000)
 
 /* The figures that are asked for, and what is made of them. */
 enum number {
 	COLLECTED, MADE, ERASED, TESTED, GIVEN, LEFT, OUT_DATA, OUT_FAILED, TO_WHOM, IN_NEED,
-	NUMBERS
+	UNDECLARED, NUMBERS
 };
 static const char *const asked_id[NUMBERS] = {
-	"I01", "I02", "I02e", "I02f", "I03t", "I03d", "I02xd", "I02xf", "I03xp", "I03",
+	"I01", "I02", "I02e", "I02f", "I03t", "I03d", "I02xd", "I02xf", "I03xp", "I03", "I03xr",
 };
 
 struct workshop {
 	const Trac__MemberRow *row;    /* borrowed */
 	char department[4];
 	uint64_t number[NUMBERS];
-	uint64_t unattributed;         /* hand-overs that no monthly report covers */
-	uint64_t overdue;              /* those of them in months whose report is due */
-	uint64_t unspecified;          /* hand-overs for which the workshop recorded no public */
-	uint64_t held, head;           /* entries that the figures are of, and that are known */
+	const struct workshop_gaps *gaps;  /* borrowed */
 	uint64_t ready;                /* in stock now, and without data */
 	json_t *stock;                 /* owned; the same by type of device; NULL: none */
 };
@@ -61,9 +54,10 @@ static const char *region_here(const char *home, const Trac__MembersReply *r)
 	return region;
 }
 
-static int workshops_take(struct workshops *w, const Trac__MembersReply *r, const char *region,
+static int workshops_take(struct workshops *w, const struct gap_list *gaps, const char *region,
 			  struct fault *f)
 {
+	const Trac__MembersReply *r = gaps->members->members;
 	w->at = calloc(r->n_member + 1, sizeof *w->at);
 	if (!w->at)
 		return fault_set(f, FAULT_IO, "not enough memory");
@@ -75,8 +69,7 @@ static int workshops_take(struct workshops *w, const Trac__MembersReply *r, cons
 			continue;
 		commune_department(m->commune ? m->commune : "", at->department);
 		at->row = row;
-		at->held = row->held;
-		at->head = row->head_size;
+		at->gaps = &gaps->at[i];
 		w->count += !*region || !strcmp(department_region(at->department), region);
 	}
 	return 0;
@@ -101,35 +94,15 @@ static void figure_take(const struct workshops *w, const struct shown *one)
 		if (!strcmp(one->id, asked_id[i]))
 			at->number[i] = one->numerator;
 	}
-	if (at && !strcmp(one->id, asked_id[IN_NEED]))
-		at->unattributed = one->unattributed;
 }
 
-/* Takes the size of a log from the hub that counted: this node may keep none of others. */
-static void head_take(const struct workshops *w, const Trac__KnownHead *k)
+static int numbers_ask(const char *home, const struct workshops *w, Trac__IndicatorRequest q,
+		       struct fault *f)
 {
-	const char *name = k->origin ? strchr(k->origin, '/') : NULL;
-	char member[MEMBER_NAME_MAX + 1];
-	if (!name)
-		return;
-	snprintf(member, sizeof member, "%.*s", (int)strcspn(name + 1, "/"), name + 1);
-	struct workshop *at = workshop_find(w, member);
-	if (at && k->size > at->head)
-		at->head = k->size;
-	if (at && k->held > at->held)
-		at->held = k->held;
-}
-
-static int numbers_ask(const char *home, const struct workshops *w, const char *from,
-		       const char *to, struct fault *f)
-{
-	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
 	char *id[NUMBERS];
 	for (unsigned i = 0; i < NUMBERS; i++)
 		id[i] = (char *)asked_id[i];
-	q.from = *from ? (char *)from : NULL;
-	q.to = *to ? (char *)to : NULL;
 	q.has_by = true;
 	q.by = TRAC__GROUP_BY__BY_STRUCTURE;
 	q.n_figure = NUMBERS;
@@ -141,38 +114,8 @@ static int numbers_ask(const char *home, const struct workshops *w, const char *
 		const struct shown one = shown_row(r->indicators, i);
 		figure_take(w, &one);
 	}
-	for (size_t i = 0; r && r->asked && !r->asked->has_all_logs &&
-			   i < r->indicators->n_horizon; i++)
-		head_take(w, r->indicators->horizon[i]);
 	unpack_free(r);
 	return r ? 0 : -1;
-}
-
-/* Until a monthly report arrives, I03xp also counts the hand-overs that the report will cover. */
-static void unspecified_take(struct workshop *at)
-{
-	if (at->number[TO_WHOM] > at->unattributed + at->unspecified)
-		at->unspecified = at->number[TO_WHOM] - at->unattributed;
-}
-
-/* Asks first for the months whose reports are due, because only those can be late. */
-static int period_ask(const char *home, const struct workshops *w, struct fault *f)
-{
-	const unsigned last = households_last(clock_now_ms());
-	char due[MONTH_SIZE];
-	snprintf(due, sizeof due, "%04u-%02u", last / 12 % 10000, last % 12 + 1);
-	const char *to = *w->to && strcmp(w->to, due) < 0 ? w->to : due;
-	if (strcmp(w->from, to) <= 0 && numbers_ask(home, w, w->from, to, f) < 0)
-		return -1;
-	for (struct workshop *at = w->at; at < w->at + w->count; at++) {
-		unspecified_take(at);
-		at->overdue = at->unattributed;
-	}
-	if (to == due && numbers_ask(home, w, w->from, w->to, f) < 0)
-		return -1;
-	for (struct workshop *at = w->at; at < w->at + w->count; at++)
-		unspecified_take(at);
-	return 0;
 }
 
 /* What is ready to be given, by type of device. */
@@ -211,47 +154,35 @@ static int stock_ask(const char *home, const struct workshops *w, struct fault *
 
 /* --- what is missing --- */
 
-static void lack(struct buffer *out, uint64_t count, const char *text, bool french)
-{
-	char number[NUMBER_TEXT];
-	if (!count)
-		return;
-	write_format(out, "%s", out->used ? "; " : "");
-	write_format(out, text, number_text(count, french, number));
-}
-
 /* Writes what the figures of a workshop lack; nothing: nothing is known to be missing. */
 static void lacks_write(const struct workshop *w, bool french, struct buffer *out)
 {
-	const uint64_t *n = w->number, held = w->held, head = w->head;
+	const uint64_t *n = w->number;
 	const uint64_t unerased = n[MADE] - n[ERASED], untested = n[MADE] - n[TESTED];
 	const uint64_t excluded = n[OUT_DATA] + n[OUT_FAILED];
-	const int64_t quiet_ms = clock_now_ms() - w->row->recorded_ms;
-	if (!held && !head) {
+	if (!w->gaps->held && !w->gaps->known) {
 		write_format(out, "%s", _("it has recorded nothing"));
 		return;
 	}
-	lack(out, head > held ? head - held : 0, _("%s of the workshop's entries have not reached "
-						   "this node"), french);
-	if (w->row->recorded_ms && quiet_ms >= BACKLOG_SILENT_MS)
-		lack(out, (uint64_t)(quiet_ms / DAY_MS), _("nothing recorded for %s days"), french);
-	lack(out, unerased, dngettext("trac", "%s device refurbished without a proved erasure",
+	gaps_write(w->gaps, french, out);
+	gaps_append(out, n[UNDECLARED], dngettext("trac",
+		"%s device given to a low-income household is not counted in I03 "
+		"(not declared refurbished, or sold at the market price)",
+		"%s devices given to low-income households are not counted in I03 "
+		"(not declared refurbished, or sold at the market price)", n[UNDECLARED]), french);
+	gaps_append(out, unerased, dngettext("trac", "%s device refurbished without a proved erasure",
 		"%s devices refurbished without a proved erasure", unerased), french);
-	lack(out, untested, dngettext("trac", "%s device refurbished without complete tests",
+	gaps_append(out, untested, dngettext("trac", "%s device refurbished without complete tests",
 		"%s devices refurbished without complete tests", untested), french);
-	lack(out, excluded, dngettext("trac", "%s device declared refurbished but not counted "
+	gaps_append(out, excluded, dngettext("trac", "%s device declared refurbished but not counted "
 		"(a disk still held data, or it later failed a test or audit)",
 		"%s devices declared refurbished but not counted "
 		"(a disk still held data, or they later failed a test or audit)", excluded), french);
-	lack(out, n[LEFT], dngettext("trac", "%s device handed over to a user without a proved erasure",
+	gaps_append(out, n[LEFT], dngettext("trac", "%s device handed over to a user without a proved erasure",
 		"%s devices handed over to users without a proved erasure", n[LEFT]), french);
-	lack(out, w->unspecified, dngettext("trac",
-		"%s device handed over with no record of the type of recipient",
-		"%s devices handed over with no record of the type of recipient", w->unspecified), french);
-	lack(out, w->overdue, dngettext("trac", "%s hand-over of a past month is not in a monthly report yet",
-		"%s hand-overs of past months are not in a monthly report yet", w->overdue), french);
 	/* devices came back since it stated them, or it says what is not true */
-	lack(out, n[IN_NEED] + n[TO_WHOM] > n[GIVEN] ? n[IN_NEED] + n[TO_WHOM] - n[GIVEN] : 0,
+	const uint64_t reported = n[IN_NEED] + n[TO_WHOM];
+	gaps_append(out, reported > n[GIVEN] ? reported - n[GIVEN] : 0,
 	     _("the reported number of recipient households is %s higher than the number of "
 	       "devices handed over"), french);
 }
@@ -322,6 +253,7 @@ static void write_rows(struct rows *r, const struct workshops *w)
 		if (r->as != ROWS_JSON)
 			continue;
 		row_json(r, "stock", at->stock ? json_incref(at->stock) : json_object());
+		row_json(r, "overdue", json_integer((json_int_t)at->gaps->overdue));
 		row_json(r, "left_with_data", json_integer((json_int_t)at->number[LEFT]));
 	}
 	buffer_clear(&room);
@@ -332,16 +264,20 @@ int workshops_list(const struct workshops_request *q, struct rows *rows, struct 
 	struct workshops w = { .count = 0 };
 	const char *region = "";
 	const bool all = q->region && (word_is(q->region, "all") || word_is(q->region, "toutes"));
-	Trac__Reply *r = NULL;
+	Trac__IndicatorRequest period = TRAC__INDICATOR_REQUEST__INIT;
+	struct gap_list gaps = { .count = 0 };
 	int rc = -1;
 	if ((q->region && !all && region_find(q->region, &region, f) < 0)
 	    || (q->from && asked_month("from", q->from, w.from, f) < 0)
 	    || (q->to && asked_month("to", q->to, w.to, f) < 0))
 		goto out;
-	r = client_ask_plain(q->home, TRAC__REQUEST__BODY_MEMBERS, TRAC__REPLY__BODY_MEMBERS, f);
-	if (r && !q->region)
-		region = region_here(q->home, r->members);
-	if (!r || workshops_take(&w, r->members, region, f) < 0 || period_ask(q->home, &w, f) < 0
+	period.from = *w.from ? w.from : NULL;
+	period.to = *w.to ? w.to : NULL;
+	if (gaps_query(q->home, &period, &gaps, f) < 0)
+		goto out;
+	if (!q->region)
+		region = region_here(q->home, gaps.members->members);
+	if (workshops_take(&w, &gaps, region, f) < 0 || numbers_ask(q->home, &w, period, f) < 0
 	    || (rows->as != ROWS_TEXT && stock_ask(q->home, &w, f) < 0))
 		goto out;
 	write_rows(rows, &w);
@@ -352,6 +288,6 @@ out:
 	for (unsigned i = 0; i < w.count; i++)
 		json_decref(w.at[i].stock);
 	free(w.at);
-	unpack_free(r);
+	gaps_clear(&gaps);
 	return rc;
 }

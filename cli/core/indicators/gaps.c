@@ -68,7 +68,8 @@ static int ask_workshops(const char *home, Trac__IndicatorRequest *q, struct gap
 	for (size_t i = 0; i < r->n_figure; i++) {
 		const struct shown row = shown_row(r, i);
 		struct workshop_gaps *w = find_workshop(list, row.group);
-		if (w)
+		/* A hub does not return the reports of others, so I03xp would be misread. */
+		if (w && !(is_relayed && !strcmp(row.id, "I03xp")))
 			read_row(w, &row, r->large > 0);
 	}
 	for (size_t i = 0; is_relayed && i < r->n_horizon; i++)

@@ -41,23 +41,23 @@ shows() { [[ $(line "$1" | tr -s ' ') == *"$2"* ]] || fail "$1 has no \"$2\": $(
 say "the workshops of a region, by its number or its name"
 for region in 76 Occitanie occitanie; do
 	trac occitanie workshops $region >"$WORK/out"
-	shows 'Atelier Garonne' ' 31 2 2 3 '
-	shows 'Atelier Garonne' "$(date -u -d '2 days ago' +%Y-%m-02)"
+	shows 'Atelier Garonne' ' 2 2 3 '
+	shows 'Atelier Garonne' ' 31555 '
 	shows 'Atelier Garonne' '2 devices refurbished without a proved erasure'
 	shows 'Atelier Garonne' '2 devices handed over with no record of the type of recipient'
 	shows 'Atelier Tarn' 'it has recorded nothing'
 	! grep -q 'Atelier Seine' "$WORK/out" || fail "Paris is in Occitanie"
 done
 trac occitanie workshops --from 2026-04 76 >"$WORK/out"
-shows 'Atelier Garonne' ' 31 0 0 0 '
+shows 'Atelier Garonne' ' 0 0 0'
 trac occitanie workshops >"$WORK/out"
-shows 'Atelier Seine' ' 75 '
+shows 'Atelier Seine' ' 75101 '
 trac authority member delegate occitanie 76 >/dev/null
 own_region() { trac occitanie workshops >"$WORK/out" && ! grep -q 'Atelier Seine' "$WORK/out"; }
 wait_for 20 "the hub lists its own region" own_region
-shows 'Atelier Garonne' ' 31 2 2 3 '
+shows 'Atelier Garonne' ' 2 2 3 '
 trac occitanie workshops all >"$WORK/out"
-shows 'Atelier Seine' ' 75 '
+shows 'Atelier Seine' ' 75101 '
 status=0
 trac occitanie workshops Atlantide >"$WORK/out" 2>&1 || status=$?
 [ "$status" = 64 ] || fail "a region that there is not: exit $status"
@@ -68,6 +68,7 @@ trac occitanie workshops 76 --csv >"$WORK/out"
 shows 'Atelier Garonne' 'alpha,"Atelier Garonne",31,Occitanie,2,2,3,'
 trac occitanie workshops 76 --json >"$WORK/out"
 shows '"collected": 2' '"collected": 2'
+shows '"recorded"' "$(date -u -d '2 days ago' +%Y-%m-02)"
 LANGUAGE=fr trac occitanie workshops 76 >"$WORK/out"
 shows 'Atelier Tarn' "n'a rien enregistré"
 

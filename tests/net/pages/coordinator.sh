@@ -41,7 +41,7 @@ menu=$(page '/region?lang=en' |
 	sed -n '/<nav id="menu"/,/<.nav>/s/^<li><a href="\([^"]*\).*/\1/p' | xargs)
 [[ $menu = "/region / /report "*/more && $menu != */tray* ]] || fail "the menu of a hub: $menu"
 says 'href="/tray"' page /more
-says 'totals of households are due by 20' page /region
+[[ $(page /region) != *'are due by'* ]] || fail "a date is promised for overdue totals"
 # rows QUERY: the text of the table of workshops, one line for each row
 rows() { page "/region?$1" | grep '<a href="/region/' | sed 's/<[^>]*>/ /g' | tr -s ' '; }
 ordered() { # QUERY NAMES
@@ -54,9 +54,11 @@ ordered sort=name 'Alpha Beta Gamma'
 ordered 'sort=name&reverse=1' 'Gamma Beta Alpha'
 ordered sort=given 'Alpha Beta Gamma'
 ordered sort=nonsense 'Beta Gamma Alpha'
-says 'Beta (34) 1 left without a recorded wipe today 1 0 1' rows ''
-says 'Gamma (82) Silent never – – –' rows ''
-says '&#60;Alpha&#62; (31) Up to date today 2 0 2' rows ''
+says 'Beta Montpellier (34) tracd' rows ''
+says '1 left without a recorded wipe Totals overdue today today 1 0 1' rows ''
+says 'Gamma Montauban (82) Silent never never – – –' rows ''
+says '&#60;Alpha&#62; Toulouse (31) tracd' rows ''
+says 'Totals overdue today today 2 0 2' rows ''
 says 'aria-sort="descending"><a href="?sort=given&amp;reverse=1"' page '/region?sort=given'
 says "$(LC_ALL=C date -d "$last-15" +%B) 2\"><rect" page /region
 says '<h1>Atelier Beta</h1>' page /region/beta

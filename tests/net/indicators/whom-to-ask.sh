@@ -1,0 +1,115 @@
+#!/usr/bin/env bash
+# A number has the same status in every output, and the hub names each workshop that makes it
+# inexact. A network in one region is not called France.
+# area: indicators
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+export TZ=UTC
+
+make_authority
+make_node hub rennes --http 127.0.0.1:0
+make_node workshop vitre --commune 35360 --title 'Atelier de Vitré'
+make_node workshop brest --commune 29019 --title 'Atelier du Port'
+nodes=(authority rennes vitre brest)
+for name in "${nodes[@]:1}"; do start "$name"; done
+
+# go_to DAY NAME...: stops all nodes, and starts these on that day
+go_to() {
+	for name in "${nodes[@]}"; do stop "$name"; done
+	set_date "$1 12:00"
+	nodes=("${@:2}")
+	for name in "${nodes[@]}"; do start "$name"; done
+}
+serial=100
+# give WORKSHOP DAY COUNT DEPARTMENT [PUBLIC]
+give() {
+	local i device to="\"department\":\"$4\"${5:+,\"public\":\"$5\"}"
+	local from='"origin":"external","device_type":"laptop"'
+	to+=',"mode":"donation","recipient_type":"final_user"'
+	for ((i = 0; i < $3; i++)); do
+		device="\"serial\":\"5CG8ASK$((++serial))\",\"maker\":\"HP\",\"date\":\"$2\""
+		say "{\"kind\":\"received\",$device,$from}"
+		say "{\"kind\":\"data_erased\",$device,\"result\":\"success\"}"
+		say "{\"kind\":\"refurbished_declared\",$device}"
+		say "{\"kind\":\"made_available\",$device,$to}"
+	done >"$WORK/events"
+	exits 0 trac "$1" record --quiet - <"$WORK/events"
+	wait_for 30 "the hub has the events of $1" knows_all rennes "$1"
+}
+at_terminal() { script -qec "stty cols 200 rows 500; $BIN/trac --home $WORK/$*" /dev/null </dev/null; }
+lacks() { ! grep -q -- "$1" "$WORK/out" || fail "\"$1\" in: $(cat "$WORK/out")"; }
+page() { visit "http://127.0.0.1:$(field rennes http_port)/$1"; }
+row_of() { curl -sfL -b "$WORK/jar" "$site/region?lang=en" | grep "<a href=\"/region/$1"; }
+
+give vitre 2026-10-10 10 35 low_income
+give vitre 2026-10-10 6 35 everyone
+give vitre 2026-11-10 10 35 low_income
+give vitre 2026-11-10 6 35
+give vitre 2027-01-10 2 35 low_income
+give brest 2027-01-10 1 29 low_income
+
+say "totals that are not due have a date, and overdue ones have none"
+says 'Atelier du Port (brest): 1 recent hand-over awaits the totals due by 2027-02-03' \
+	trac rennes indicators I03 --month 2027-01
+says '- Atelier de Vitré (vitre): 32 hand-overs of past months' at_terminal rennes indicators
+grep -m 1 -A 1 'these workshops' "$WORK/out" | grep -q vitre || fail "the late workshop is not first"
+says vitre trac rennes indicators I03 --to 2026-11
+lacks 'brest\|due by'
+exits 0 trac rennes indicators I01
+lacks 'vitre\|brest'
+says brest trac rennes indicators I03 --department 29
+lacks vitre
+says 'Only hubs know' trac vitre indicators I03
+lacks 'past months\|brest'
+enter_web rennes
+says 'Totals overdue' row_of vitre
+says 'Up to date' row_of brest
+
+say "a recipient without a situation makes I03 a lower bound in every output"
+go_to 2027-02-03 "${nodes[@]}"
+wait_for 60 "the totals arrive" has_reports rennes vitre brest
+go_to 2027-02-11 "${nodes[@]}"
+is_published() { json_matches '.chosen.given == 10' page 'figures.json?period=2026-10'; }
+wait_for 60 "the households are published" is_published
+trac rennes indicators --quiet --publish "$WORK/open" >/dev/null
+for expected in 2026-10:exact 2026-11:at_least; do
+	month=${expected%:*} status=${expected#*:}
+	assert_json ".figures[0] | .value == \"10\" and .status == \"$status\"" \
+		trac rennes indicators I03 --month "$month" --json
+	low=".figures[] | select(.id == \"low_income\").period | .value == \"10\" and .status == \"$status\""
+	assert_json "$low" trac vitre report --month "$month" --json
+	assert_json "$low" trac rennes report --month "$month" --json
+	assert_json "$low" trac rennes report --month "$month" --json --pdf "$WORK/$month.pdf"
+	assert_json ".chosen.status.given == \"$status\"" page "figures.json?period=$month&department=R53"
+	python3 - "$WORK/open/indicateurs.csv" "$month" "$status" <<-'END' || fail "the open data"
+		import csv, sys
+		rows = csv.DictReader(open(sys.argv[1], encoding="utf-8-sig"))
+		row, = (r for r in rows if r["periode"] == sys.argv[2] and r["territoire_code"] == "FR")
+		assert row["remis_menages_modestes_statut"] == sys.argv[3], row
+		assert (row["territoire_niveau"], row["territoire_nom"]) == ("pays", "Tout le réseau"), row
+	END
+done
+says '(vitre): 6 devices handed over with no record of the type' trac rennes indicators I03
+says 'Left out of I03: not said to whom = 6' trac rennes indicators explain I03
+
+say "the public page has no national target, and marks the secret month"
+says 'A secret month is not zero' page '?lang=en'
+lacks '<progress\|>France<'
+says '"The whole network"' page months.csv
+
+say "the last month of a silent workshop is inexact, and its silence is not an awaited number"
+go_to 2027-04-01 authority rennes
+assert_json '[.figures[].status] == ["exact", "exact", "at_least"]' \
+	trac rennes indicators I01 --by month --json
+says '(brest): nothing recorded for 7' trac rennes indicators I01
+exits 0 trac rennes indicators I01 --to 2026-11
+lacks brest
+says I08l trac rennes indicators
+lacks 'not yet known'
+says I06 at_terminal rennes indicators --all
+lacks 'I08l\|I12s\|Left out of'
+says '(WEEE)</th><td class="num">none recorded' page '?lang=en'
+check_all
