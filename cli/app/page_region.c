@@ -29,9 +29,9 @@
 enum number { COLLECTED, MADE, ERASED, GIVEN, HOUSEHOLDS, NUMBERS };
 static const char *const figure[NUMBERS] = { "I01", "I02", "I02e", "I03t", "I03" };
 
-enum column { BY_NAME, BY_URGENCY, BY_CONTACT, BY_RECORD, BY_COLLECTED, BY_READY, BY_GIVEN, COLUMNS };
+enum column { BY_NAME, BY_URGENCY, BY_RECORD, BY_COLLECTED, BY_READY, BY_GIVEN, COLUMNS };
 static const char *const column_key[COLUMNS] = {
-	"name", "status", "contact", "record", "collected", "ready", "given",
+	"name", "status", "record", "collected", "ready", "given",
 };
 
 /* An indicator, or a sum of indicators. */
@@ -267,7 +267,6 @@ static int64_t sort_key(const struct region *r, const struct workshop *w, enum c
 	const int64_t left = (int64_t)number_in(w->row, "left_with_data");
 	const int64_t key[COLUMNS] = {
 		[BY_URGENCY] = 4 * left + 2 * w->is_silent + (number_in(w->row, "overdue") > 0),
-		[BY_CONTACT] = w->contact_ms,
 		[BY_RECORD] = w->recorded_ms,
 		[BY_COLLECTED] = (int64_t)year_sum(r, w, COLLECTED).count,
 		[BY_READY] = w->is_silent ? -1 : (int64_t)number_in(w->row, "ready"),
@@ -287,13 +286,11 @@ static int compare_workshops(const void *left, const void *right)
 static void write_head(struct visit *v, const struct region *r, enum column by, bool is_reversed)
 {
 	const char *const title[COLUMNS] = {
-		_("Workshop"), _("Situation"), _("Last contact"), _("Last recorded"),
-		_("Collected in %u"), _("Ready to give"), _("Given in %u"),
+		_("Workshop"), _("Situation"), _("Last recorded"), _("Collected in %u"),
+		_("Ready to give"), _("Given in %u"),
 	};
 	/* a phone has no room for the wide columns */
-	static const char *const style[COLUMNS] = {
-		"", "", "wide", "wide", "num wide", "num", "num",
-	};
+	static const char *const style[COLUMNS] = { "", "", "wide", "num wide", "num", "num" };
 	html(v, "<thead><tr>");
 	for (unsigned i = 0; i < COLUMNS; i++) {
 		html(v, "<th scope=\"col\" class=\"%s\" aria-sort=\"%s\"><a href=\"?sort=%s%s\">",
@@ -314,28 +311,25 @@ static void write_situation(struct visit *v, const struct workshop *w)
 		 dngettext("trac", "%u left without a recorded wipe",
 			   "%u left without a recorded wipe", left),
 		 left);
-	html(v, "<td>%s", left ? ui_badge(UI_RISK UI_LOUD, "", text) : "");
+	html(v, "%s", left ? ui_badge(UI_RISK UI_LOUD, "", text) : "");
 	if (w->is_silent)
 		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_WARN, "", _("Silent")));
 	else if (number_in(w->row, "overdue"))
 		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_WARN, "", _("Totals overdue")));
 	else if (!left)
 		html(v, "%s", ui_badge(UI_OK, "", _("Up to date")));
-	html(v, "</td>");
 }
 
 static void write_age(struct visit *v, const struct region *r, int64_t at_ms)
 {
 	const int64_t zone_ms = clock_zone(r->now_ms) * INT64_C(60000);
 	const int64_t days = (r->now_ms + zone_ms) / DAY_MS - (at_ms + zone_ms) / DAY_MS;
-	html(v, "<td class=\"wide\">");
 	if (!at_ms)
 		html(v, "%s", _("never"));
 	else if (days < 2)
 		html(v, "%s", days < 1 ? _("today") : _("yesterday"));
 	else
 		html(v, _("%u days ago"), (unsigned)days);
-	html(v, "</td>");
 }
 
 static void write_trend(struct visit *v, const struct region *r, const struct workshop *w)
@@ -371,10 +365,10 @@ static void write_name(struct visit *v, const struct workshop *w)
 	html(v, "<tr><th scope=\"row\"><a href=\"/region/%s\">%s</a>", coded(text_in(w->row, "name")),
 	     foreign(text_in(w->row, "title")));
 	if (*department)
-		html(v, "<br><small>%s (%s)</small>",
+		html(v, "<small>%s (%s)</small>",
 		     foreign(commune_title(text_in(w->row, "commune"), commune)), foreign(department));
 	if (*version)
-		html(v, "<br><small>tracd %s</small>",
+		html(v, "<small>tracd %s</small>",
 		     strcmp(version, "1.5.0 or older") ? foreign(version) : _("1.5.0 or older"));
 	html(v, "</th>");
 }
@@ -382,9 +376,13 @@ static void write_name(struct visit *v, const struct workshop *w)
 static void write_row(struct visit *v, const struct region *r, const struct workshop *w)
 {
 	write_name(v, w);
+	html(v, "<td>");
 	write_situation(v, w);
+	html(v, "<br><small>%s ", _("last contact:"));
 	write_age(v, r, w->contact_ms);
+	html(v, "</small></td><td class=\"wide\">");
 	write_age(v, r, w->recorded_ms);
+	html(v, "</td>");
 	html(v, "<td class=\"num wide\">%s</td><td class=\"num\">%s</td><td class=\"num\">%s</td>",
 	     sum_text(v, year_sum(r, w, COLLECTED)),
 	     w->is_silent ? NOT_KNOWN : exact_text(v, number_in(w->row, "ready")),

@@ -8,18 +8,22 @@
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
-	const struct workshops_request q = {
-		c->home,
-		a->count ? a->operand[0] : NULL,
-		given(a, "from"),
-		given(a, "to"),
-	};
-	struct rows r;
+	struct rows r, missing = { .as = ROWS_TEXT, .french = c->french };
 	rows_start(&r, c, a);
+	table_start(&missing.table);
+	const struct workshops_request q = {
+		c->home,        a->count ? a->operand[0] : NULL,     given(a, "from"),
+		given(a, "to"), r.as == ROWS_TEXT ? &missing : NULL,
+	};
 	if (workshops_list(&q, &r, f) < 0)
 		return -1;
-	return c->json ? json_print(c->out, json_pack("{s:o}", "workshops", rows_json(&r)), f)
-		       : rows_print(&r, c->out, f);
+	if (c->json)
+		return json_print(c->out, json_pack("{s:o}", "workshops", rows_json(&r)), f);
+	const int rc = rows_print(&r, c->out, f);
+	if (!missing.count)
+		return rc;
+	fputc('\n', c->out);
+	return rows_print(&missing, c->out, f) < 0 ? -1 : rc;
 }
 
 static const struct option_row option[] = {

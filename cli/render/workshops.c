@@ -204,11 +204,11 @@ static const char *title_of(const struct workshop *w)
 	return m->title && *m->title ? m->title : m->name;
 }
 
-/* Version 1.6 is the first that announces itself. */
+/* Version 1.6 is the first that announces itself. An empty version is not known yet. */
 static void write_version(struct rows *r, const Trac__MemberRow *m)
 {
-	const char *version = m->version;
-	if (!version && m->heard_ms)
+	const char *version = m->version && *m->version ? m->version : NULL;
+	if (!m->version && m->heard_ms)
 		version = r->as == ROWS_TEXT ? _("1.5.0 or older") : "1.5.0 or older";
 	row_text(r, "version", _("VERSION"), version || r->as != ROWS_TEXT ? version : "-");
 }
@@ -242,8 +242,7 @@ static void write_rows(struct rows *r, const struct workshops *w)
 		row_count(r, "refurbished", _("REFURBISHED"), at->number[MADE]);
 		row_count(r, "given", _("GIVEN"), at->number[GIVEN]);
 		row_day(r, r->as == ROWS_CSV ? "last_record" : "recorded", NULL, last, ZONE_HERE);
-		row_text(r, "missing", _("MISSING"),
-			 lacks_text(at, r->as != ROWS_JSON && r->french, &room));
+		row_text(r, "missing", NULL, lacks_text(at, r->as != ROWS_JSON && r->french, &room));
 		row_count(r, "ready", NULL, at->ready);
 		if (r->as == ROWS_CSV) {
 			row_name(r, "from", NULL, w->from);
@@ -255,6 +254,20 @@ static void write_rows(struct rows *r, const struct workshops *w)
 		row_json(r, "stock", at->stock ? json_incref(at->stock) : json_object());
 		row_json(r, "overdue", json_integer((json_int_t)at->gaps->overdue));
 		row_json(r, "left_with_data", json_integer((json_int_t)at->number[LEFT]));
+	}
+	buffer_clear(&room);
+}
+
+static void write_missing(struct rows *r, const struct workshops *w)
+{
+	struct buffer room = { .max = 4096 };
+	for (const struct workshop *at = w->at; at < w->at + w->count; at++) {
+		const char *text = lacks_text(at, r->french, &room);
+		if (!*text)
+			continue;
+		row_next(r);
+		row_text(r, NULL, _("WORKSHOP"), title_of(at));
+		row_text(r, NULL, _("MISSING"), text);
 	}
 	buffer_clear(&room);
 }
@@ -281,6 +294,8 @@ int workshops_list(const struct workshops_request *q, struct rows *rows, struct 
 	    || (rows->as != ROWS_TEXT && stock_ask(q->home, &w, f) < 0))
 		goto out;
 	write_rows(rows, &w);
+	if (q->missing)
+		write_missing(q->missing, &w);
 	rc = 0;
 out:
 	if (rc < 0)

@@ -9,6 +9,7 @@ struct workshops_request {
 	const char *home;
 	const char *region; /* a name, a code or "all"; default: this hub's region */
 	const char *from, *to;
+	struct rows *missing; /* a second text table, for what each workshop lacks; may be NULL */
 };
 
 /* Adds a row for each workshop. Frees the rows if it fails. */

@@ -41,7 +41,7 @@ shows() { [[ $(line "$1" | tr -s ' ') == *"$2"* ]] || fail "$1 has no \"$2\": $(
 say "the workshops of a region, by its number or its name"
 for region in 76 Occitanie occitanie; do
 	trac occitanie workshops $region >"$WORK/out"
-	shows 'Atelier Garonne' ' 2 2 3 '
+	shows 'Atelier Garonne' ' 2 2 3'
 	shows 'Atelier Garonne' ' 31555 '
 	shows 'Atelier Garonne' '2 devices refurbished without a proved erasure'
 	shows 'Atelier Garonne' '2 devices handed over with no record of the type of recipient'
@@ -55,7 +55,7 @@ shows 'Atelier Seine' ' 75101 '
 trac authority member delegate occitanie 76 >/dev/null
 own_region() { trac occitanie workshops >"$WORK/out" && ! grep -q 'Atelier Seine' "$WORK/out"; }
 wait_for 20 "the hub lists its own region" own_region
-shows 'Atelier Garonne' ' 2 2 3 '
+shows 'Atelier Garonne' ' 2 2 3'
 trac occitanie workshops all >"$WORK/out"
 shows 'Atelier Seine' ' 75101 '
 status=0
