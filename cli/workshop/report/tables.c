@@ -805,6 +805,14 @@ static void add_method(struct report *r, const struct report_counts *n)
 			_("In the PDF and the workbook, the numbers of low-income households are "
 			  "those of the hub's open data, which hides numbers that could "
 			  "identify a household."));
+	if (n->published)
+		add_sentence(
+			&r->method, "%s",
+			_("Once a year has ended, its total also includes a rounded count of what its secret months left out."));
+	if (given)
+		add_sentence(
+			&r->method, "%s",
+			_("A recipient whose département was not recorded normally counts in the workshop's département."));
 	if (given)
 		add_sentence(&r->method, _("Devices handed over whose weight is known: %s of %s."),
 			     number_text(sum_of(n->total[NOW], "I31c"), r->french, a), all);
@@ -847,6 +855,9 @@ static void add_residents(struct report *r, const struct report_counts *n)
 		     _("The number for low-income residents counts the devices that households of "
 		       "the area received from any workshop. All other numbers count the "
 		       "activity of the area's workshops."));
+	add_sentence(
+		&r->method, "%s",
+		_("The low-income columns concern those workshops. They are always secret, because their difference from the residents' number could identify a household."));
 }
 
 static void describe_scope(struct report *r)
