@@ -336,6 +336,9 @@ static void print_workshops(struct context *c, const struct indicator_table *t,
 		wrap_format(c->out,
 			    _("- and %u more: select a region, or run trac workshops all\n"),
 			    count - WORKSHOPS_NAMED_MAX);
+	buffer_clear(&reasons);
+	if (t->message.has_at) /* Later totals do not change a snapshot. */
+		return;
 	if (is_overdue)
 		wrap_format(
 			c->out, "%s\n",
@@ -343,7 +346,6 @@ static void print_workshops(struct context *c, const struct indicator_table *t,
 			  "incomplete lists, and then to run trac indicators send."));
 	else if (is_awaited)
 		print_send_advice(c);
-	buffer_clear(&reasons);
 }
 
 /* Prints the reasons that belong to no workshop's line. */

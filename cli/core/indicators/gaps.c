@@ -168,6 +168,7 @@ void gaps_write(const struct workshop_gaps *w, bool french, struct buffer *out)
 	gaps_append(out, w->known > w->held ? w->known - w->held : 0,
 		    _("%s of the workshop's entries have not reached this node"), french);
 	if (w->is_incomplete && !w->silent_days)
-		write_format(out, "%s%s", out->used ? "; " : "",
-			     _("some of its records are missing or in doubt (see trac evidence)"));
+		write_format(
+			out, "%s%s", out->used ? "; " : "",
+			_("it has stopped recording, or its records are in doubt (see trac evidence)"));
 }

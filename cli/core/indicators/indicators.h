@@ -173,7 +173,7 @@ struct workshop_gaps {
 	uint64_t withdrawn;   /* reported, but undone or corrected since */
 	uint64_t held, known; /* entries of its log */
 	unsigned silent_days; /* 0 unless it is silent */
-	bool is_incomplete;   /* Its sums are inexact for another reason, such as a fork. */
+	bool is_incomplete;   /* It has forked, or only hubs know that it is silent. */
 };
 
 struct gap_list {

@@ -147,7 +147,7 @@ wait_for 60 "a hub answers" is_told
 [ "$(told --destination 46)" = 0 ] || fail "a hub tells those of a département"
 said=$(trac beta indicators I03 --by structure)
 [[ $said = *'Only hubs know'* ]] || fail "nothing says so"
-[[ $said != *'these workshops'* ]] || fail "a workshop is blamed for what only hubs know: $said"
+[[ $said != *'type of recipient'* ]] || fail "a workshop is blamed for what only hubs know: $said"
 stop beta
 
 say "an auditor checks 12 of the devices at the hub, and finds one that was made to count"

@@ -56,6 +56,11 @@ both_give() {
 	give beta "$1" 2 1
 	for hub in east west authority; do wait_for 60 "$hub holds all" knows_all $hub alpha beta; done
 }
+# stay_active SHOP: records an arrival, because the last month of a silent workshop is not exact
+stay_active() {
+	LD_PRELOAD=$LATE trac "$1" record --quiet received "CUT0${1^^}" maker=HP donor_type=company
+	wait_for 60 "east holds the arrival" knows_all east "$1"
+}
 # has_reports UNATTRIBUTED MONTHS HUB...
 has_reports() {
 	for hub in "${@:3}"; do
@@ -79,10 +84,12 @@ on_day 1 02 authority east west alpha beta
 both_give 1
 on_day 2 03 authority east west alpha
 has_reports 3 1 east west authority
+stay_active alpha
 
 say "west counts alone, without the report of beta"
 on_day 2 09 authority east beta
 has_reports 0 1 east authority
+stay_active beta
 LATE_X=100 on_day 2 10 west
 publishes west 1 10 at_least
 on_day 2 10 authority east
