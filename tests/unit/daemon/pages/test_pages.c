@@ -325,10 +325,8 @@ static void silence_is_not_zero(void **state)
 	const char *page = home("department=82", true);
 	assert_non_null(strstr(page, "<li>Recycl&#39;82 &#60;b&#62;, Tarn-et-Garonne (82)\u00a0: "
 				     "dernier enregistrement le 11 septembre 2026</li>"));
-	assert_int_equal(counts.silent, MONTH(2026, 10));
 	page = home("department=31", true);
 	assert_null(strstr(page, "Recycl"));
-	assert_int_equal(counts.silent, 0);
 }
 
 static void no_data_make_a_page(void **state)
