@@ -43,9 +43,9 @@ enum facts_number {
  * row. */
 struct facts_row {
 	uint16_t month;                /* year * 12 + month - 1 */
-	uint8_t months;                /* of households: as in struct household_told; 0: of others */
+	uint8_t months;                /* as in struct household_told; 0: not of households */
 	bool secret;                   /* the numbers are only lower bounds, usually 0 */
-	bool late;                     /* more households may have been served than are counted */
+	bool late;                     /* more households may have been served */
 	bool has_unplaced;             /* workshops there gave devices without a département */
 	char place[4];                 /* "31"; "": not known; of households also "R76" and "FR" */
 	uint32_t number[FACTS_NUMBERS];

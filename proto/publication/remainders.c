@@ -360,8 +360,8 @@ static bool is_left_out(const struct replay *p, const struct entry *e, enum leve
 }
 
 /*
- * Adds the territories that have nearly all hand-overs of an exact count of a larger one. Anyone can
- * derive their bound, by subtracting the few others. In a remainder, this known part could be
+ * Adds the territories that have nearly all hand-overs of an exact count of a larger one. Anyone
+ * can derive their bound, by subtracting the few others. In a remainder, this known part could be
  * subtracted from the rest.
  */
 static void add_derived_counts(struct replay *p, enum level level, enum level larger)

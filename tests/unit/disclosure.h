@@ -7,7 +7,8 @@
  * everybody who got a device there is poor. This also holds for the network's total.
  *
  * A second attempt is that of a reader who also knows how bounds are rounded, and so learns upper
- * bounds. That reader must still be unable to show that everybody in a month and département is poor.
+ * bounds. That reader must still be unable to show that everybody in a month and département is
+ * poor.
  */
 #ifndef TRAC_TESTS_DISCLOSURE_H
 #define TRAC_TESTS_DISCLOSURE_H

@@ -378,7 +378,8 @@ static void household_sum(const struct published_line *line, unsigned number,
 	for (unsigned i = 0; i < p->told_count; i++) {
 		const struct household_told *t = &p->household[i];
 		if (t->month < line->from || t->month + t->months - 1u > line->to ||
-		    strcmp(t->place, place) != 0 || (t->months < 12 && (t->months == 3) != by_quarter))
+		    strcmp(t->place, place) != 0 ||
+		    (t->months < 12 && (t->months == 3) != by_quarter))
 			continue;
 		out->is_secret |= t->secret;
 		out->is_partial |= t->late;

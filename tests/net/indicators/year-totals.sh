@@ -30,17 +30,21 @@ serial=0
 lives() {
 	local i device
 	for ((i = 0; i < $2; i++)); do
-		printf -v device '"serial":"5CGYEAR%04d","maker":"HP","date":"%s-01T0' $((++serial)) "$1"
+		printf -v device '"serial":"5CGYEAR%04d","maker":"HP","date":"%s-01T0' \
+			$((++serial)) "$1"
 		cat <<-END
-			{${device}1:00:00Z","kind":"received","origin":"external","device_type":"laptop"}
+			{${device}1:00:00Z","kind":"received","origin":"external",\
+			"device_type":"laptop"}
 			{${device}2:00:00Z","kind":"refurbished_declared"}
-			{${device}3:00:00Z","kind":"made_available","mode":"donation","public":"$3",\
-			"recipient_type":"final_user"${4:+,\"department\":\"$4\"}}
+			{${device}3:00:00Z","kind":"made_available","mode":"donation",\
+			"public":"$3","recipient_type":"final_user"${4:+,\"department\":\"$4\"}}
 		END
 	done
 }
 # record: records $WORK/events at the workshop
-record() { BIN=${programs[vannes]:-$TODAY} trac vannes record --quiet - <"$WORK/events" &>/dev/null; }
+record() {
+	BIN=${programs[vannes]:-$TODAY} trac vannes record --quiet - <"$WORK/events" &>/dev/null
+}
 # has_given HUB YEAR COUNT: the hub knows the situation of that many recipients
 has_given() {
 	BIN=${programs[$1]:-$TODAY} json_matches ".unattributed == 0 and .figures[0].numerator == $3" \

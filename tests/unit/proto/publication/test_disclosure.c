@@ -239,7 +239,8 @@ static void add_rounded(struct world *w, const struct disclosure_part *part, uns
 {
 	const int64_t truth = true_sum(w, part, count, number);
 	const int64_t least = bound < truth ? bound : truth;
-	const int64_t most = bound == rounded(given, given) ? given : bound + THRESHOLD - 1 + margin;
+	const int64_t most = bound == rounded(given, given) ? given :
+			     bound + THRESHOLD - 1 + margin;
 	if (truth >= 0)
 		disclosure_add_rounded(w->d, number, part, count, least, least,
 				       most > truth ? most : truth);
@@ -298,7 +299,8 @@ static void take_term(void *ctx, const struct year_term *t)
 	}
 	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
 		if (w->rule == WITHOUT_MARGIN)
-			add_rounded(w, part, t->rows->count, k, given, rounded(given, stored[k]), 0);
+			add_rounded(w, part, t->rows->count, k, given,
+				    rounded(given, stored[k]), 0);
 		else
 			add_rounded(w, part, t->rows->count, k, given, t->of[k],
 				    largest_margin(w, t->place));
@@ -320,7 +322,8 @@ static void take_running_total(struct world *w, const char *territory)
 		given += r->given;
 	}
 	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS && given > 0; k++)
-		add_rounded(w, part, count, k, given, rounded(given, true_sum(w, part, count, k)), 0);
+		add_rounded(w, part, count, k, given,
+			    rounded(given, true_sum(w, part, count, k)), 0);
 }
 
 static void take_year(struct world *w)
@@ -436,8 +439,8 @@ static struct density small_network(unsigned number)
 	static const unsigned most[] = { 3, 12, 40 }, poor[] = { 10, 60, 90, 100 };
 	const char *only = network[number % SMALL_NETWORKS / 12];
 	const unsigned is_calm = number / SMALL_NETWORKS % 2;
-	return (struct density){ only, 1 + 4 * is_calm, most[number % 3], poor[number / 3 % 4], only,
-				 9 * is_calm, number / SMALL_NETWORKS / 2 % 2 };
+	return (struct density){ only, 1 + 4 * is_calm, most[number % 3], poor[number / 3 % 4],
+				 only, 9 * is_calm, number / SMALL_NETWORKS / 2 % 2 };
 }
 
 static void nothing_follows_in_a_network_of_one_to_three_workshops(void **state)

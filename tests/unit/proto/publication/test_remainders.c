@@ -310,7 +310,7 @@ static void a_table_that_overstates_is_refused(void **state)
 
 /* --- a reader who knows the rule --- */
 
-/* January has `low` low incomes among 40 recipients in département 31, and among a few elsewhere. */
+/* January has 40 recipients in département 31 and a few elsewhere; `low` have a low income. */
 static struct totals publish_with_neighbour(const char *place, unsigned given, unsigned low_there,
 					    unsigned low)
 {
