@@ -321,12 +321,18 @@ static int keep(struct indicators *self, struct households *kept, unsigned last,
 #define ASK_AGAIN_MS 3600000
 #define DIFFERENCE_MONTHS 3
 
-static bool has_other_hubs(const struct indicators *self)
+/* This includes the authority, and this node. */
+static unsigned count_hubs(const struct indicators *self)
 {
 	unsigned hubs = 0;
 	for (unsigned i = 0; i < registry_count(self->registry); i++)
 		hubs += segment_is_for(registry_member(self->registry, i), SEGMENT_HUBS);
-	return self->settings->role != TRAC__ROLE__WORKSHOP && hubs > 1;
+	return hubs;
+}
+
+static bool has_other_hubs(const struct indicators *self)
+{
+	return self->settings->role != TRAC__ROLE__WORKSHOP && count_hubs(self) > 1;
 }
 
 void indicators_answer_households(struct indicators *self, bool with_late, struct buffer *b)
@@ -502,6 +508,18 @@ static int adopt_late(struct indicators *self, const struct hub_answer *answer,
 	return rc;
 }
 
+/* Whether a hub that has not answered may have the table that all these answers lack. */
+static bool may_be_elsewhere(const struct indicators *self, const struct hub_answer *told,
+			     unsigned count)
+{
+	for (unsigned i = 0; i < count; i++) {
+		const Trac__HorizonReply *r = tables_of(self, &told[i]);
+		if (r && r->has_late)
+			return false;
+	}
+	return count + 1 < count_hubs(self);
+}
+
 static void on_late_tables(void *indicators, const struct hub_answer *told, unsigned count)
 {
 	struct indicators *self = indicators;
@@ -509,6 +527,7 @@ static void on_late_tables(void *indicators, const struct hub_answer *told, unsi
 	struct fault f = { 0 };
 	bool must_wait = read_both(self, UINT16_MAX, &kept, &late, &f) < 0 || count == 0;
 	bool is_compared = true;
+	must_wait |= late.until < kept.until && may_be_elsewhere(self, told, count);
 	for (unsigned i = 0; i < count && !f.code; i++) {
 		const int rc = adopt_late(self, &told[i], &kept, &late, &f);
 		must_wait |= rc < 0;
@@ -565,7 +584,7 @@ static void update_table(struct indicators *self)
 	households_clear(&kept);
 }
 
-/* Runs once the months are counted. A hub of 1.5.0 refuses the request, and is then ignored. */
+/* Runs once the months are counted. A hub of 1.5.0 refuses the request. */
 static void update_late(struct indicators *self)
 {
 	const unsigned last = households_last(clock_wall_ms());

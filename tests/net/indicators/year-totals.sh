@@ -172,20 +172,22 @@ publishes east 80 80 55 20
 table east late >"$WORK/late"
 
 say "west is upgraded a month later, and adopts what east has counted"
-unset 'programs[west]'
-on_day "$next-03-10" authority east
+on_day "$next-03-10" authority east west
 wait_for 60 "east has counted" has_counted east late "$next-02"
+unset 'programs[west]'
 on_day "$next-03-11" authority east west
 wait_for 60 "west has adopted" has_counted west late "$next-02"
 [ "$(table east late)" = "$(table west late)" ] || fail "the tables of late hand-overs differ"
 publishes west 80 80 55 20
 
-say "east is restored from before the late totals"
+say "east is restored from before the late totals, and first reaches only a hub of 1.5.0"
 on_day "$next-03-12" authority west
 mv "$WORK/east/keys" "$WORK/keys"
 rm -r "$WORK/east"
 trac east restore --from "$WORK/saved" --keys "$WORK/keys" >/dev/null
 has_counted east late "$year-12" || fail "the backup lacks the table: $(table east late)"
+on_day "$next-03-12" authority east
+wait_for 60 "east has the months" has_counted east published "$next-02"
 on_day "$next-03-13" authority east west
 wait_for 90 "east has adopted" has_counted east late "$next-02"
 [ "$(table east late)" = "$(table west late)" ] || fail "the restored hub has counted alone"
