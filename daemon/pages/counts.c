@@ -76,18 +76,6 @@ static void add_place(struct counts *out, const struct facts_row *r)
 		sums_add(&out->elsewhere, r);
 }
 
-/* Since when all workshops of the territory are silent, if there are any. */
-static unsigned silent_since(const struct facts_figures *g, const char *territory)
-{
-	int64_t last = 0;
-	for (uint32_t i = 0; i < g->workshops; i++) {
-		const struct facts_workshop *w = &g->workshop[i];
-		if (*territory && place_holds(territory, w->department) && w->last_ms > last)
-			last = w->last_ms;
-	}
-	return last && last <= g->made_ms - FACTS_SILENT_MS ? month_of(last) + 1 : 0;
-}
-
 bool counts_is_silent(const struct facts_figures *g, const struct choice *c,
 		      const struct facts_workshop *w)
 {
@@ -105,7 +93,6 @@ static void set_period(const struct facts_figures *g, const struct choice *c, st
 	out->places_told = quarters_told(out, g->told);
 	out->told = out->by_quarter ? out->places_told :
 		out->months && g->told >= out->first ? least(g->told, last) : 0;
-	out->silent = silent_since(g, c->department);
 	if (out->by_quarter)
 		snprintf(out->around, sizeof out->around, "R%.2s",
 			 place_at((unsigned)place_find(c->department)).region);

@@ -40,7 +40,6 @@ struct counts {
 	unsigned first, months;        /* the months of the period, up to the present one */
 	unsigned told;                 /* the last month in chosen of which households are told */
 	unsigned places_told;          /* the same for départements; 0: they tell none */
-	unsigned silent;               /* since this month no workshop there reports; 0: some do */
 	bool by_quarter;               /* a département was chosen */
 	struct sums month[COUNTED_MONTHS_MAX];       /* of the chosen territory */
 	struct sums quarter[COUNTED_MONTHS_MAX / 3 + 1];   /* the same, from the first quarter on */
