@@ -17,6 +17,8 @@
 #define LISTING_STALE_MS (3 * INT64_C(86400000))
 /* It sends that listing within this time after it has connected. */
 #define LISTING_WAIT_MS 10000
+/* Other servers relay it within this time. */
+#define LISTING_RELAY_MS 120000
 /* The alert names this many silent workshops. */
 #define NAMED_MAX 5
 
@@ -52,7 +54,7 @@ static bool find_link(const struct server *self, const struct member *m,
 }
 
 /* Returns NULL for a node that renews no listing with a version, such as one that was downgraded to
- * 1.5.0. Returns "" while the listing of a node that has just connected may still arrive. */
+ * 1.5.0. Returns "" while the listing of a node that has just returned may still arrive. */
 static const char *version_of(const struct server *self, const struct member *m, int64_t heard_ms)
 {
 	const Trac__Listing *l = partners_find_listing(self->partners, m);
@@ -61,9 +63,9 @@ static const char *version_of(const struct server *self, const struct member *m,
 		return TRAC_VERSION;
 	if (l && *l->version && l->made_ms > heard_ms - LISTING_STALE_MS)
 		return l->version;
-	const bool is_new = find_link(self, m, &link)
-			    && clock_mono_ms() - link.opened_ms < LISTING_WAIT_MS;
-	return is_new ? "" : NULL;
+	if (find_link(self, m, &link))
+		return clock_mono_ms() - link.opened_ms < LISTING_WAIT_MS ? "" : NULL;
+	return clock_wall_ms() - heard_ms < LISTING_RELAY_MS ? "" : NULL;
 }
 
 int64_t members_silent_since_ms(const struct server *self, struct txn *t, const struct member *m)
