@@ -103,8 +103,9 @@ static int indicators_table(struct context *c, const struct indicator_table *a, 
 		if (!is_short || !(summary_left_out_of(s->id) || summary_is_unrecorded(s)))
 			table_figure(&t, a, s, single, c->french);
 	}
-	if (table_print(&t, c->out, f) < 0 || summary_print_gaps(c, a, f) < 0)
+	if (table_print(&t, c->out, f) < 0)
 		return -1;
+	summary_print_gaps(c, a);
 	print_horizon(c, a);
 	if (is_short)
 		wrap_format(c->out, "\n%s\n",
@@ -115,8 +116,9 @@ static int indicators_table(struct context *c, const struct indicator_table *a, 
 
 static int indicators_summary(struct context *c, const struct indicator_table *a, struct fault *f)
 {
-	if (summary_print(c, a, f) < 0 || summary_print_gaps(c, a, f) < 0)
+	if (summary_print(c, a, f) < 0)
 		return -1;
+	summary_print_gaps(c, a);
 	print_horizon(c, a);
 	fprintf(c->out, "\n%s\n", _("For all indicators, add --all."));
 	return 0;

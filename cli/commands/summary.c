@@ -318,15 +318,14 @@ static void print_workshops(struct context *c, const struct indicator_table *t,
 		w->overdue = w->awaited = w->unspecified = w->withdrawn = 0;
 	qsort(list->at, list->count, sizeof *list->at, compare_gaps);
 	for (const struct workshop_gaps *w = list->at; w < list->at + list->count; w++) {
+		if (!w->row->member || !is_selected(&t->message, w->row->member))
+			continue;
 		buffer_reset(&reasons);
-		if (w->row->member && is_selected(&t->message, w->row->member))
-			write_reasons(t, w, c->french, &reasons);
+		write_reasons(t, w, c->french, &reasons);
 		if (!reasons.used)
 			continue;
 		if (count++ == 0)
-			wrap_format(
-				c->out, "\n%s\n",
-				_("Some numbers are not exact, because data of these workshops is missing:"));
+			wrap_format(c->out, "\n%s\n", _("Data of these workshops is missing:"));
 		if (count <= WORKSHOPS_NAMED_MAX)
 			print_workshop(c, w->row->member, text_end(&reasons));
 		is_overdue |= w->overdue > 0;
@@ -383,20 +382,22 @@ static void print_other_reasons(struct context *c, const struct indicator_table 
 				      day));
 }
 
-int summary_print_gaps(struct context *c, const struct indicator_table *table, struct fault *f)
+void summary_print_gaps(struct context *c, const struct indicator_table *table)
 {
 	struct gap_list list;
+	struct fault ignored; /* The numbers are printed already, so a busy hub is no failure. */
 	bool is_complete = !table->missing && !table->unattributed && !table->reply->any_silent
 			   && !table->reply->large;
 	for (unsigned i = 0; i < table->count; i++)
 		is_complete &= table->shown[i].status == FIGURE_EXACT;
 	if (is_complete)
-		return 0;
-	const int rc = gaps_query(table->request.home, &table->message, &list, f);
-	if (rc == 0) {
+		return;
+	if (gaps_query(table->request.home, &table->message, &list, &ignored) == 0) {
 		print_workshops(c, table, &list);
 		print_other_reasons(c, table, &list);
+	} else {
+		wrap_format(c->out, "\n%s\n",
+			    _("To see which data is missing, run trac workshops."));
 	}
 	gaps_clear(&list);
-	return rc;
 }

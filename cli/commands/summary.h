@@ -15,7 +15,7 @@ const char *summary_left_out_of(const char *id);
 /* Returns true if nothing has been recorded for an indicator of the selection. */
 bool summary_is_unrecorded(const struct shown *row);
 /* Prints one line for each workshop that makes a number of the table inexact. */
-int summary_print_gaps(struct context *c, const struct indicator_table *table, struct fault *f);
+void summary_print_gaps(struct context *c, const struct indicator_table *table);
 /* Prints the day on which the monthly reports are due, and how to get them sooner. */
 void summary_print_due(struct context *c, int64_t due_ms);
 

@@ -68,6 +68,13 @@ enter_web rennes
 says 'Totals overdue' row_of vitre
 says 'Up to date' row_of brest
 
+say "the advice brings the overdue totals"
+exits 0 trac vitre stock --step incomplete
+exits 0 trac vitre indicators send --yes
+wait_for 30 "the totals arrive" json_matches 'all(.workshops[]; .overdue == 0)' \
+	trac rennes workshops --json
+says 'Up to date' row_of vitre
+
 say "a recipient without a situation makes I03 a lower bound in every output"
 go_to 2027-02-03 "${nodes[@]}"
 wait_for 60 "the totals arrive" has_reports rennes vitre brest
