@@ -64,7 +64,8 @@ static bool mark_silent_months(const struct region *r, struct workshop *w)
 {
 	struct backlog b = { .count = 0 };
 	bool is_silent = false;
-	backlog_add_workshop(&b, "", "", w->recorded_ms, r->now_ms);
+	if (workshop_is_silent(w->recorded_ms, r->now_ms))
+		backlog_add_silence(&b, "", "", w->recorded_ms, w->recorded_ms);
 	for (unsigned i = 0; i < MONTHS; i++) {
 		const struct backlog_scope month = { .from = r->first + i, .to = r->first + i };
 		is_silent = !w->recorded_ms || b.failed || backlog_select(&b, &month).is_silent;

@@ -140,14 +140,18 @@ void backlog_add_cell(struct backlog *b, const struct contribution *cell)
 	}
 }
 
-void backlog_add_workshop(struct backlog *b, const char *structure, const char *department,
-			  int64_t last_ms, int64_t now_ms)
+bool workshop_is_silent(int64_t last_ms, int64_t now_ms)
+{
+	return last_ms > 0 && last_ms <= now_ms - BACKLOG_SILENT_MS;
+}
+
+void backlog_add_silence(struct backlog *b, const char *structure, const char *department,
+			 int64_t last_ms, int64_t reported_ms)
 {
 	struct backlog_item key = { .counts.is_silent = true };
-	if (last_ms <= 0 || last_ms > now_ms - BACKLOG_SILENT_MS)
-		return;
-	/* The rest of that month may be missing too. */
-	key.month = (uint16_t)report_month_at(last_ms);
+	const unsigned month = report_month_at(last_ms);
+	/* The rest of that month may be missing too, unless the log continues beyond it. */
+	key.month = (uint16_t)(month + (report_month_at(reported_ms) > month));
 	memcpy(key.department, department, strnlen(department, sizeof key.department - 1));
 	memcpy(key.structure, structure, strnlen(structure, sizeof key.structure - 1));
 	find_or_add(b, &key);

@@ -158,9 +158,11 @@ void backlog_clear(struct backlog *b);
 void backlog_add_cell(struct backlog *b, const struct contribution *cell);
 /* Marks the month of such a cell as unfinished. */
 void backlog_mark_unfinished(struct backlog *b, const struct contribution *cell);
-/* Adds a workshop if it is silent at now_ms. last_ms: its last event by a person; 0: none. */
-void backlog_add_workshop(struct backlog *b, const char *structure, const char *department,
-			  int64_t last_ms, int64_t now_ms);
+/* last_ms is the time of the workshop's last event by a person, or 0 if there is none. */
+bool workshop_is_silent(int64_t last_ms, int64_t now_ms);
+/* Adds a silent workshop. reported_ms is the time of its log's last entry, such as a report. */
+void backlog_add_silence(struct backlog *b, const char *structure, const char *department,
+			 int64_t last_ms, int64_t reported_ms);
 /* Adds a member that has events in doubt. They can concern any month and any destination. */
 void backlog_add_fork(struct backlog *b, const char *structure, const char *department);
 

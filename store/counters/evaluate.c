@@ -156,7 +156,9 @@ static void read_workshops(const struct counters_source *s, struct evaluation *e
 		commune_department(m->commune, department);
 		if (!end.last_ms)
 			end.last_ms = coverage_last_recorded(s->logs, m, s->snapshot);
-		backlog_add_workshop(&e->backlog, m->name, department, end.last_ms, s->now_ms);
+		if (workshop_is_silent(end.last_ms, s->now_ms))
+			backlog_add_silence(&e->backlog, m->name, department, end.last_ms,
+					    last_entry_ms(s->logs, m, s->snapshot));
 	}
 	last_events_clear(&ends);
 }

@@ -61,5 +61,7 @@ void last_events_read(struct txn *t, struct last_events *out);
 /* Returns zeros for an unknown log. */
 struct last_event last_events_find(const struct last_events *ends, const char *origin);
 void last_events_clear(struct last_events *ends);
+/* Returns when the last entry of a member's log was written, by anyone, or 0. `at` may be NULL. */
+int64_t last_entry_ms(struct txn *t, const struct member *m, const struct horizon_text *at);
 
 #endif

@@ -14,6 +14,11 @@
 /* Entries that are read from the end of a log. tracd writes a few each month. */
 #define SEARCH_MAX 4096
 
+static int64_t written_ms(const Trac__Event *e)
+{
+	return e->has_recorded_ms ? e->recorded_ms : e->time_ms;
+}
+
 /* A report that replaces an earlier one is followed by the correction of that one. */
 static bool is_by_person(struct txn *t, struct position at, const Trac__Event *e)
 {
@@ -41,7 +46,7 @@ static int64_t search_last(struct txn *t, uint32_t log, uint64_t size, bool *may
 			continue;
 		Trac__Event *e = event_open(entry, &(struct fault){ 0 });
 		if (e && is_by_person(t, at, e)) {
-			const int64_t ms = e->has_recorded_ms ? e->recorded_ms : e->time_ms;
+			const int64_t ms = written_ms(e);
 			last_ms = ms > last_ms ? ms : last_ms;
 			is_found = !e->has_erases;
 			*may_change |= !is_found;
@@ -70,6 +75,19 @@ int64_t coverage_last_recorded(struct txn *t, const struct member *m, const stru
 			*suffix = '\0';
 	}
 	return last_ms;
+}
+
+int64_t last_entry_ms(struct txn *t, const struct member *m, const struct horizon_text *at)
+{
+	const struct horizon_log *then = at ? horizon_find(at, m->origin) : NULL;
+	const uint32_t log = log_find(t, m->origin);
+	if (!log || (at && !then))
+		return 0;
+	const uint64_t size = then ? then->size : log_size(t, log);
+	Trac__Event *e = size > 0 ? event_stored(t, (struct position){ log, size - 1 }) : NULL;
+	const int64_t ms = e ? written_ms(e) : 0;
+	unpack_free(e);
+	return ms;
 }
 
 /* --- the stored times --- */

@@ -51,7 +51,7 @@ static void read_silence(struct workshop_gaps *w, const char *to, int64_t now_ms
 	const Trac__MemberRow *row = w->row;
 	const int64_t quiet_ms = now_ms - row->recorded_ms;
 	if (row->member && row->member->role == TRAC__ROLE__WORKSHOP && !row->revoked
-	    && row->recorded_ms && quiet_ms >= BACKLOG_SILENT_MS
+	    && workshop_is_silent(row->recorded_ms, now_ms)
 	    && (!to || report_month_at(row->recorded_ms) <= month_read(to)))
 		w->silent_days = (unsigned)(quiet_ms / DAY_MS);
 }

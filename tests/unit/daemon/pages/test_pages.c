@@ -406,7 +406,7 @@ static void add_silence(struct facts_figures *g)
 {
 	unsigned kept = 0;
 	g->workshop[8] = workshop[1];
-	backlog_add_workshop(&g->backlog, "montauban", "82", workshop[1].last_ms, today);
+	backlog_add_silence(&g->backlog, "montauban", "82", workshop[1].last_ms, 0);
 	for (unsigned i = 0; i < g->count; i++) {
 		if (strcmp(g->row[i].place, "82") || g->row[i].month <= MONTH(2026, 9))
 			g->row[kept++] = g->row[i];

@@ -91,9 +91,12 @@ static void silence_begins_with_the_month_of_the_last_event(void **state)
 {
 	const int64_t last_ms = 20528 * DAY_MS; /* 16 March 2026 */
 	(void)state;
-	backlog_add_workshop(&backlog, "alpha", "82", last_ms, last_ms + 30 * DAY_MS);
-	assert_int_equal(STATUS("I01", 0, MONTH, "2026-04"), FIGURE_EXACT);
-	backlog_add_workshop(&backlog, "alpha", "82", last_ms, last_ms + 31 * DAY_MS);
+	assert_false(workshop_is_silent(last_ms, last_ms + 30 * DAY_MS));
+	assert_true(workshop_is_silent(last_ms, last_ms + 31 * DAY_MS));
+	backlog_add_silence(&backlog, "beta", "82", last_ms, last_ms + 18 * DAY_MS); /* reported */
+	assert_int_equal(STATUS("I01", 5, MONTH, "2026-03"), FIGURE_EXACT);
+	assert_int_equal(STATUS("I01", 0, MONTH, "2026-04"), FIGURE_UNKNOWN);
+	backlog_add_silence(&backlog, "alpha", "82", last_ms, last_ms + 15 * DAY_MS);
 	assert_int_equal(STATUS("I01", 5, MONTH, "2026-02"), FIGURE_EXACT);
 	assert_int_equal(STATUS("I01", 5, MONTH, "2026-03"), FIGURE_AT_LEAST);
 	assert_int_equal(STATUS("I01", 0, MONTH, "2026-04"), FIGURE_UNKNOWN);
