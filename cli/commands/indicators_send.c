@@ -41,7 +41,7 @@ static int refuse_unconfirmed(const Trac__EarlyReportReply *r, struct fault *f)
 {
 	if (r->is_withdrawn)
 		return fault_set(
-			f, FAULT_USAGE,
+			f, FAULT_LIMIT,
 			"nothing was sent: the operators of hubs could compare this report with the "
 			"withdrawn one, and learn the situation of the household that was "
 			"corrected. To send it anyway, add --yes");

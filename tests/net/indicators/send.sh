@@ -126,7 +126,7 @@ law "after an undo and a hand-over"
 hub_shows 0 unknown
 
 say "a withdrawn report is sent again, but only after a confirmation, and only once"
-refused 64 "withdrawn one" trac alpha indicators send
+refused 75 "withdrawn one" trac alpha indicators send
 at_terminal alpha indicators send <<<y >"$WORK/out" || fail "not sent: $(cat "$WORK/out")"
 grep -q "Send the totals again" "$WORK/out" || fail "no question: $(cat "$WORK/out")"
 hub_shows 1 at_least
