@@ -367,7 +367,8 @@ static void write_name(struct visit *v, const struct workshop *w)
 	     foreign(text_in(w->row, "title")));
 	if (*department)
 		html(v, "<small>%s (%s)</small>",
-		     foreign(commune_title(text_in(w->row, "commune"), commune)), foreign(department));
+		     foreign(commune_title(text_in(w->row, "commune"), commune)),
+		     foreign(department));
 	if (*version)
 		html(v, "<small>tracd %s</small>",
 		     strcmp(version, "1.5.0 or older") ? foreign(version) : _("1.5.0 or older"));

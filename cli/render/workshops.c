@@ -242,7 +242,8 @@ static void write_rows(struct rows *r, const struct workshops *w)
 		row_count(r, "refurbished", _("REFURBISHED"), at->number[MADE]);
 		row_count(r, "given", _("GIVEN"), at->number[GIVEN]);
 		row_day(r, r->as == ROWS_CSV ? "last_record" : "recorded", NULL, last, ZONE_HERE);
-		row_text(r, "missing", NULL, lacks_text(at, r->as != ROWS_JSON && r->french, &room));
+		row_text(r, "missing", NULL,
+			 lacks_text(at, r->as != ROWS_JSON && r->french, &room));
 		row_count(r, "ready", NULL, at->ready);
 		if (r->as == ROWS_CSV) {
 			row_name(r, "from", NULL, w->from);

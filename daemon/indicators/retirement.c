@@ -105,7 +105,7 @@ static bool is_connected(const struct indicators *self, const struct member *m)
 	return false;
 }
 
-/* Counts and names the members that may hold entries of the workshop which this node has not seen. */
+/* Counts and names the members that may hold entries of the workshop that are unknown here. */
 static unsigned list_absent(const struct indicators *self, const struct member *workshop,
 			    char names[MEMBER_LIST_TEXT])
 {

@@ -355,7 +355,8 @@ void dashboard_places(const struct dashboard *d)
 	html_write(
 		p, "<small>%s</small>\n</section>\n",
 		say(p,
-		    "≥\u00a0: au moins. –\u00a0: aucun à ce jour, ou pas encore connu. Contours\u00a0: Natural Earth, par Datamaps.",
+		    "≥\u00a0: au moins. –\u00a0: aucun à ce jour, ou pas encore connu. "
+		    "Contours\u00a0: Natural Earth, par Datamaps.",
 		    "≥: at least. –: none so far, or not yet known. Outlines: Natural Earth, via Datamaps."));
 	write_table(m);
 	html_write(p, "</div>\n");

@@ -161,8 +161,8 @@ void alert_raise_text(struct runtime *self, uint64_t topic, const char *words);
 void alert_warn(struct runtime *self, uint64_t topic, const struct fault *f);
 /* The same without a line in the log, for an alert that repeats the cause of another. */
 void alert_warn_quietly(struct runtime *self, uint64_t topic, const struct fault *f);
-/* Reports something that happened once, as alert_raise() does with TOPIC_PAST. The alert lasts until
- * the next reload, even across restarts. */
+/* Reports something that happened once, as alert_raise() does with TOPIC_PAST. The alert lasts
+ * until the next reload, even across restarts. */
 void alert_incident(struct runtime *self, const struct fault *f);
 void alert_incident_text(struct runtime *self, const char *words);
 /* The same for an incident of the open connections, which a restart ends too. */

@@ -808,11 +808,13 @@ static void add_method(struct report *r, const struct report_counts *n)
 	if (n->published)
 		add_sentence(
 			&r->method, "%s",
-			_("Once a year has ended, its total also includes a rounded count of what its secret months left out."));
+			_("Once a year has ended, its total also includes a rounded count of what "
+			  "its secret months left out."));
 	if (given)
 		add_sentence(
 			&r->method, "%s",
-			_("A recipient whose département was not recorded normally counts in the workshop's département."));
+			_("A recipient whose département was not recorded normally counts in the "
+			  "workshop's département."));
 	if (given)
 		add_sentence(&r->method, _("Devices handed over whose weight is known: %s of %s."),
 			     number_text(sum_of(n->total[NOW], "I31c"), r->french, a), all);
@@ -857,7 +859,8 @@ static void add_residents(struct report *r, const struct report_counts *n)
 		       "activity of the area's workshops."));
 	add_sentence(
 		&r->method, "%s",
-		_("The low-income columns concern those workshops. They are always secret, because their difference from the residents' number could identify a household."));
+		_("The low-income columns concern those workshops. They are always secret, because "
+		  "their difference from the residents' number could identify a household."));
 }
 
 static void describe_scope(struct report *r)
