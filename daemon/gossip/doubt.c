@@ -3,6 +3,7 @@
 #include "daemon/gossip/handshake.h"
 #include "daemon/gossip/log_table.h"
 #include "daemon/gossip/node.h"
+#include "daemon/gossip/status.h"
 
 /* A member that was admitted after the backup is not awaited. If it runs, it connects within this
  * time of the first member. */
@@ -10,19 +11,22 @@
 
 #define ANY_ROLE 0
 
+static bool is_unconfirmed(const struct gossip_node *n, unsigned member, unsigned role)
+{
+	const struct member *m = registry_member(n->ctx.registry, member);
+	return m != context_self(&n->ctx) && member_may_link(m)
+	       && (role == ANY_ROLE || m->role == role) && !claims_has_confirmed(n->claims, member);
+}
+
 /* Returns true if the member log is complete, and all other members of a role have confirmed it. */
 static bool is_confirmed(const struct gossip_node *n, unsigned role)
 {
-	const struct registry *registry = n->ctx.registry;
 	const struct gossip_log_state *members = log_table_state(n->ctx.logs, ROW_MEMBERS);
-	const struct member *self = context_self(&n->ctx);
-	for (unsigned i = 0; i < registry_count(registry); i++) {
-		const struct member *m = registry_member(registry, i);
-		if (m != self && member_may_link(m) && (role == ANY_ROLE || m->role == role)
-		    && !claims_has_confirmed(n->claims, i))
+	for (unsigned i = 0; i < registry_count(n->ctx.registry); i++) {
+		if (is_unconfirmed(n, i, role))
 			return false;
 	}
-	return self && members->seen <= members->proved;
+	return context_self(&n->ctx) && members->seen <= members->proved;
 }
 
 /* In a large network, a server connects to few of the others. They all exchange all logs. */
@@ -56,6 +60,12 @@ static unsigned find_awaited_role(const struct gossip_node *n)
 	if (own_log_is_quarantined(n->own) || n->ctx.hub_count == 0)
 		return ANY_ROLE;
 	return is_hub && n->ctx.hub_count == 1 ? TRAC__ROLE__AUTHORITY : TRAC__ROLE__HUB;
+}
+
+bool gossip_awaits_entries_of(const struct gossip_node *n, unsigned member)
+{
+	return own_log_is_uncertain(n->own) && is_unconfirmed(n, member, find_awaited_role(n))
+	       && !have_two_servers_confirmed(n);
 }
 
 static int64_t end_uncertainty(struct gossip_node *n)

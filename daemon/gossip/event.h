@@ -41,6 +41,7 @@ enum gossip_event_type {
 	GOSSIP_SET_STATED,    /* The authority has added a statement to the member log. */
 	GOSSIP_SET_CONSENT,   /* gossip_has_consent() was true before this start. */
 	GOSSIP_SET_CONFIRMED, /* member: gossip_has_confirmed() was true before this start */
+	GOSSIP_SET_UNCERTAIN, /* elapsed_ms: how long ago this server's quarantine ended */
 };
 
 /* The stored copy of a log. A node keeps up to three signed checkpoints of the log, whose sizes are
@@ -99,6 +100,7 @@ struct gossip_event {
 		bool is_set;
 		unsigned member; /* index in the registry */
 		uint64_t size;
+		int64_t elapsed_ms;
 	};
 };
 

@@ -341,6 +341,11 @@ static void set_consent(struct gossip_node *n, const struct input *in)
 	own_log_consent(n->own);
 }
 
+static void set_uncertain(struct gossip_node *n, const struct input *in)
+{
+	own_log_resume_uncertainty(n->own, in->event->now_ms - in->event->elapsed_ms);
+}
+
 static void set_confirmed(struct gossip_node *n, const struct input *in)
 {
 	claims_set_confirmed(n->claims, in->event->member);
@@ -386,6 +391,7 @@ static const struct handler {
 	[GOSSIP_SET_STATED] = { set_stated, 0 },
 	[GOSSIP_SET_CONSENT] = { set_consent, 0 },
 	[GOSSIP_SET_CONFIRMED] = { set_confirmed, 0 },
+	[GOSSIP_SET_UNCERTAIN] = { set_uncertain, 0 },
 };
 
 static void dispatch(struct gossip_node *n, const struct gossip_event *event)

@@ -155,6 +155,12 @@ bool own_log_is_uncertain(const struct own_log_machine *o)
 	       && (o->ctx->is_authority || is_server(context_self(o->ctx)));
 }
 
+void own_log_resume_uncertainty(struct own_log_machine *o, int64_t since_ms)
+{
+	begin_uncertainty(o);
+	o->absent_end_ms = since_ms + ABSENT_WAIT_MS;
+}
+
 int64_t own_log_update_certainty(struct own_log_machine *o, bool has_reports)
 {
 	const int64_t now_ms = o->ctx->now_ms;

@@ -49,6 +49,8 @@ void own_log_trust_member_log(struct own_log_machine *o);
 /* A restored server is *uncertain* while another node may hold more of a workshop's log than it
  * does. Its report then ends no workshop's quarantine. */
 bool own_log_is_uncertain(const struct own_log_machine *o);
+/* Continues an uncertainty after a restart. The quarantine ended at `since_ms`. */
+void own_log_resume_uncertainty(struct own_log_machine *o, int64_t since_ms);
 /* Ends the uncertainty when that is due. `has_reports` is true if all those nodes have connected.
  * Returns the time of the next call. */
 int64_t own_log_update_certainty(struct own_log_machine *o, bool has_reports);

@@ -151,7 +151,12 @@ bool gossip_has_consent(const struct gossip_node *n)
 
 bool gossip_has_confirmed(const struct gossip_node *n, unsigned member)
 {
-	return own_log_facts(n->own)->doubts_member_log && claims_has_confirmed(n->claims, member);
+	return claims_has_confirmed(n->claims, member);
+}
+
+bool gossip_is_uncertain(const struct gossip_node *n)
+{
+	return own_log_is_uncertain(n->own);
 }
 
 bool gossip_may_cosign(const struct gossip_node *n, int64_t now_ms)

@@ -93,9 +93,12 @@ void gossip_decide_signing(const struct gossip_node *n, struct gossip_decision *
 void gossip_decide_statement(const struct gossip_node *n, struct gossip_decision *out);
 /* Returns true if the administrator has consented to the current quarantine or doubt. */
 bool gossip_has_consent(const struct gossip_node *n);
-/* Returns true if the authority doubts its member log, and the member with this index in the
- * registry has confirmed that log. */
+/* Returns true if the member with this index in the registry has confirmed the member log. */
 bool gossip_has_confirmed(const struct gossip_node *n, unsigned member);
+/* Returns true if this node is a restored server whose report ends no workshop's quarantine. */
+bool gossip_is_uncertain(const struct gossip_node *n);
+/* Returns true if this server stays uncertain until that member connects. */
+bool gossip_awaits_entries_of(const struct gossip_node *n, unsigned member);
 /* Returns true if this node is a hub that may cosign the logs of others. */
 bool gossip_may_cosign(const struct gossip_node *n, int64_t now_ms);
 

@@ -41,6 +41,7 @@ struct replication {
 	struct {
 		struct job update;
 		uint64_t saved_hash; /* of the file STATE_RECOVERY */
+		int64_t resumed_ms;  /* the wall-clock time at which the quarantine ended, or 0 */
 		bool is_over;        /* Neither that file nor an alert needs an update. */
 	} recovery;
 	struct {

@@ -5,10 +5,13 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "store/files/folder.h"
+
+#define FILE_BYTES_MAX (1 << 20)
 
 void state_file_read(const char *home, const char *name, struct buffer *out)
 {
@@ -39,4 +42,51 @@ int state_file_write(const char *home, const char *name, struct span content)
 		rc = -1;
 	close(folder);
 	return rc;
+}
+
+bool state_file_has_consent(const char *home)
+{
+	struct buffer file = { .max = FILE_BYTES_MAX };
+	state_file_read(home, STATE_RECOVERY, &file);
+	struct span lines = { file.data, file.used };
+	const bool has_consent = span_take_word(&lines, RECOVERY_QUARANTINE RECOVERY_CONSENT);
+	buffer_clear(&file);
+	return has_consent;
+}
+
+void incident_write(struct buffer *out, const struct fault *incident, int64_t since_ms)
+{
+	write_u64(out, (uint64_t)since_ms);
+	write_u8(out, incident->code);
+	write_text(out, incident->text);
+	write_text(out, incident->parts);
+}
+
+bool incident_read(struct reader *r, struct fault *incident, int64_t *since_ms)
+{
+	char text[FAULT_TEXT_MAX], parts[FAULT_PARTS_MAX];
+	*since_ms = (int64_t)read_u64(r);
+	const uint8_t code = read_u8(r);
+	read_text(r, text, sizeof text);
+	read_text(r, parts, sizeof parts);
+	if (!r->failed)
+		fault_take(incident, code, text, parts);
+	return !r->failed;
+}
+
+void state_file_remove_incidents(const char *home, const char *advice)
+{
+	struct buffer file = { .max = FILE_BYTES_MAX }, kept = { .max = FILE_BYTES_MAX };
+	struct reader r;
+	struct fault incident;
+	int64_t since_ms;
+	state_file_read(home, STATE_INCIDENTS, &file);
+	reader_init(&r, file.data, file.used);
+	while (incident_read(&r, &incident, &since_ms)) {
+		if (!strstr(incident.text, advice))
+			incident_write(&kept, &incident, since_ms);
+	}
+	state_file_write(home, STATE_INCIDENTS, (struct span){ kept.data, kept.used });
+	buffer_clear(&file);
+	buffer_clear(&kept);
 }
