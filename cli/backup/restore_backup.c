@@ -387,8 +387,7 @@ int restore_private(struct context *c, const char *folder, struct fault *f)
 		made_undo(&k.made);
 	if (rc == 0) {
 		warn_of_key(c);
-		/* The incidents about lost private data ask for this command. */
-		state_file_write(c->home, STATE_INCIDENTS, (struct span){ 0 });
+		state_file_remove_incidents(c->home, "trac restore --private");
 	}
 	if (lock >= 0)
 		close(lock);

@@ -19,6 +19,7 @@
 #include "cli/terminal/wrap.h"
 #include "proto/members/request.h"
 #include "proto/wire/unpack.h"
+#include "store/home/state_file.h"
 
 static Trac__Reply *recover_ask_with(const char *home, Trac__RecoverRequest *q, struct fault *f)
 {
@@ -179,7 +180,7 @@ static int recover_print(struct context *c, const Trac__Recovery *r, bool consen
 		wrap_format(c->out, _("This authority has lost its list of members. What to do: %s\n"),
 				    status_regain_members(c->home, advice));
 	else if (!c->quiet)
-		print_text(c, r, consented);
+		print_text(c, r, consented || state_file_has_consent(c->home));
 	if (!c->quiet)
 		print_unconfirmed(c, r);
 	return 0;

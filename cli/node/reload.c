@@ -53,7 +53,7 @@ const struct verb verb_reload = {
 	.name = "reload", .operands = "", .summary = N_("make tracd reload its settings"),
 	.manual = N_("Run this command after you edit tracd.conf. It lists any changed settings "
 		     "that take effect\n"
-		     "only after a restart.\n\n"
+		     "only after a restart. It also clears the alerts about past incidents.\n\n"
 		     "Example:\n"
 		     "  trac reload"),
 	.json = "{\"done\": \"reload\", \"late\": the settings that need a restart, or null}",

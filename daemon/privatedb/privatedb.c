@@ -82,8 +82,9 @@ static void report_migration(struct privatedb *self, const struct migration *m)
 	struct fault f;
 	if (m->imported > 0)
 		log_line(LOG_NOTE, "%u files were moved into " PRIVATE_PATH, m->imported);
+	/* This is no incident, because the next start looks at the file again. */
 	if (m->skipped.code)
-		alert_incident(self->runtime, &m->skipped);
+		alert_raise(self->runtime, TOPIC_DAMAGE, &m->skipped);
 	if (!*m->damaged)
 		return;
 	fault_set(&f, FAULT_IO,

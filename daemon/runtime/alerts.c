@@ -60,48 +60,42 @@ static void save_incidents(const struct runtime *self)
 	struct buffer file = { .max = INCIDENTS_BYTES_MAX };
 	for (unsigned i = 0; i < self->alerts.count; i++) {
 		const struct alert *a = &self->alerts.item[i];
-		if (!a->is_saved)
-			continue;
-		write_u64(&file, (uint64_t)a->since_ms);
-		write_u8(&file, a->fault.code);
-		write_text(&file, a->fault.text);
-		write_text(&file, a->fault.parts);
+		if (a->is_saved)
+			incident_write(&file, &a->fault, a->since_ms);
 	}
 	state_file_write(self->settings.home, STATE_INCIDENTS,
 			 (struct span){ file.data, file.used });
 	buffer_clear(&file);
 }
 
+/* The loaded incidents are mild. Otherwise a supervisor that restarts tracd when /health fails would
+ * do so for ever. */
 void alerts_load_incidents(struct runtime *self)
 {
 	struct buffer file = { .max = INCIDENTS_BYTES_MAX };
+	struct alert a = { TOPIC_PAST, .mild = true, .is_saved = true };
 	struct reader r;
 	state_file_read(self->settings.home, STATE_INCIDENTS, &file);
 	reader_init(&r, file.data, file.used);
-	while (!reader_done(&r) && self->alerts.count < ALERTS_MAX) {
-		char text[FAULT_TEXT_MAX], parts[FAULT_PARTS_MAX];
-		struct alert a = { TOPIC_PAST, .since_ms = (int64_t)read_u64(&r),
-				   .is_saved = true };
-		const uint8_t code = read_u8(&r);
-		read_text(&r, text, sizeof text);
-		read_text(&r, parts, sizeof parts);
-		if (r.failed)
-			break;
-		fault_take(&a.fault, code, text, parts);
+	while (self->alerts.count < ALERTS_MAX && incident_read(&r, &a.fault, &a.since_ms))
 		self->alerts.item[self->alerts.count++] = a;
-	}
 	buffer_clear(&file);
+}
+
+/* Logs the alert that was just added, and saves it if it is an incident. */
+static void record_newest(struct runtime *self)
+{
+	struct alert *a = &self->alerts.item[self->alerts.count - 1];
+	log_line(LOG_ALERT, "%s", a->fault.text);
+	a->is_saved = is_about(a, TOPIC_PAST);
+	if (a->is_saved)
+		save_incidents(self);
 }
 
 void alert_raise(struct runtime *self, uint64_t topic, const struct fault *f)
 {
-	if (!add(&self->alerts, topic, f, false))
-		return;
-	log_line(LOG_ALERT, "%s", f->text);
-	if (topic != TOPIC_PAST)
-		return;
-	self->alerts.item[self->alerts.count - 1].is_saved = true;
-	save_incidents(self);
+	if (add(&self->alerts, topic, f, false))
+		record_newest(self);
 }
 
 void alert_raise_text(struct runtime *self, uint64_t topic, const char *words)
@@ -123,7 +117,7 @@ static bool set_mild(struct alerts *a, uint64_t topic, const struct fault *f)
 void alert_warn(struct runtime *self, uint64_t topic, const struct fault *f)
 {
 	if (set_mild(&self->alerts, topic, f))
-		log_line(LOG_ALERT, "%s", f->text);
+		record_newest(self);
 }
 
 void alert_warn_quietly(struct runtime *self, uint64_t topic, const struct fault *f)

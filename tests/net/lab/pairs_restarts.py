@@ -2,6 +2,8 @@
 
 1. While a node withholds a service, trac status and trac doctor say so, with a command to run.
 2. A restart changes neither what a node asks of its administrator, nor what it was told.
+   The exception is the time to connect (doc/troubleshooting.md), which pauses the alerts about
+   absent servers and missing cosignatures.
 """
 import re
 

@@ -67,4 +67,10 @@ say "a symbolic link is followed, except to a secret"
 at_least erased 1
 assert_json 'any(.alerts[]; tostring | test("donors was not moved"))' trac alpha status --json
 if grep -rqFf "$home/keys/sign.key" "$home/bench"; then fail "the key was copied"; fi
+
+say "the advised restart ends the alert once the file is gone"
+stop alpha
+rm "$home/bench/donors"
+start alpha
+assert_json 'all(.alerts[]; tostring | test("was not moved") | not)' trac alpha status --json
 check_all

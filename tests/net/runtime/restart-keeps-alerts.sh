@@ -72,6 +72,7 @@ stop authority
 lose_disk mer
 exits 0 trac mer recover --consent --yes
 crash mer
+! prints 'recover --consent' trac mer recover || fail "trac recover asks for the consent again"
 start authority
 wait_for 90 "one answer ends the quarantine" field_is mer quarantine false
 
@@ -96,15 +97,40 @@ restart pont
 doctor_reports pont '(.todo // "" | test("recover"))' || fail "no step: $(trac pont doctor)"
 
 say "an incident lasts until a reload, and no longer"
+next_port
+exits 0 trac lac config set http_metrics "127.0.0.1:$PORT"
+is_healthy() { curl -sf "http://127.0.0.1:$PORT/health" >/dev/null; }
 stop lac
 rm "$WORK"/lac/bench/private.db*
 start lac
 wait_for 30 "lac reports the loss" alerts_match lac 'any(test("was missing"))'
+! is_healthy || fail "/health ignores a new incident"
 crash lac
+is_healthy || fail "a supervisor would restart the node for ever"
+doctor_reports lac '(.todo // "" | test("reload"))' || fail "no step: $(trac lac doctor)"
+says reload trac lac status
 alerts_match lac 'any(test("was missing"))' || fail "the restart has cleared an incident"
 exits 0 trac lac reload
 restart lac
 alerts_match lac 'all(test("was missing") | not)' || fail "the restart has brought it back"
+
+say "a restore of the private data ends only the incidents that ask for it"
+exits 0 trac lac backup "$WORK/lac.private"
+crash_without_files() {
+	kill -KILL "$(pid_of lac)"
+	wait "$(pid_of lac)" 2>/dev/null || true
+	rm "$WORK"/lac/bench/private.db* "$WORK/lac/store/journal"
+	start lac
+}
+receive lac LAC0000002
+crash_without_files
+wait_for 30 "lac reports both" alerts_match lac 'any(test("was missing")) and any(test("journal"))'
+stop lac
+exits 0 trac lac restore --private "$WORK/lac.private"
+start lac
+alerts_match lac 'all(test("was missing") | not) and any(test("journal"))' ||
+	fail "$(trac lac status)"
+exits 0 trac lac reload
 
 say "a damaged list of incidents does not prevent the start"
 stop lac
