@@ -4,12 +4,13 @@
 # without a département count in their workshop's, except in the months that were reported before.
 # area: indicators
 # cost: waiting
+# releases: 1.5.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=UTC
-NEEDED_RELEASES=1.5.0 need_released
+need_released
 late_clock || exit 0
 year=$(date +%Y)
 next=$((year + 1))
