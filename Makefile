@@ -1,7 +1,7 @@
 # tracd: distributed traceability for refurbishing workshops.
 #
 #   make                build everything below build/; V=1 shows each command
-#   make CORE=1         omit the application, the API, imports and documents; also for install
+#   make CORE=1         omit cli/workshop (application, API, imports, documents); also for install
 #   make demo           run a regional network; KEEP=1 leaves it running until make demo-stop
 #   make check          run the quick tests, which need no server, browser or git history
 #   make check AREA=privacy   run the tests of one or more areas of tests/areas.tsv
@@ -103,12 +103,9 @@ http_SRC = $(call rooms,daemon/http)
 daemon_SRC = $(filter-out daemon/main.c $(common_SRC) $(pages_SRC) $(gossip_SRC) $(net_SRC) \
 	$(http_SRC),$(call rooms,daemon daemon/*))
 sql_SRC = $(call rooms,cli/sql)
-cli_SRC = $(filter-out cli/main%.c %/no_publish.c $(sql_SRC),$(call rooms,cli cli/* cli/*/*))
+cli_SRC = $(filter-out cli/main.c cli/workshop/main%.c $(sql_SRC),$(call rooms,cli cli/* cli/*/*))
 # the part of libcli.a that trac itself links
-WORKSHOP_COMMANDS = certificate delivery export glpi import inbox label libcurl publish reassess \
-	receipt report requests review
-trac_SRC = $(filter-out $(addprefix cli/,workshop/% app/% web/% api/% verbs_all.c \
-	verify/verify_proof.c $(patsubst %,commands/%%,$(WORKSHOP_COMMANDS))),$(cli_SRC))
+trac_SRC = $(filter-out cli/workshop/%,$(cli_SRC))
 obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 
 # each library may use those to its right
@@ -196,8 +193,7 @@ $(foreach l,log common gossip daemon cli trac,$(eval $(call library,$(l))))
 
 include daemon/pages/assets/assets.mk
 include daemon/pages/verify/verify.mk
-include cli/api/api.mk
-include cli/web/web.mk
+include $(wildcard cli/workshop/*/*.mk)
 include cli/core/privacy/privacy.mk
 include cli/sql/sql.mk
 include store/private/private.mk
@@ -219,16 +215,15 @@ $(BUILD)/bin/tracd-http: $(call obj,$(http_SRC)) $(SHARED_A) $(BUILD)/liblife.a 
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ \
 		$(call libs,libevent_core libevent_extra libseccomp libprotobuf-c libutf8proc)
 # trac starts fast because it loads few libraries
-$(BUILD)/bin/trac: $(call obj,cli/main.c cli/commands/no_publish.c) $(BUILD)/libtrac.a \
-		$(SHARED_A) $(STORE_A)
+$(BUILD)/bin/trac: $(call obj,cli/main.c) $(BUILD)/libtrac.a $(SHARED_A) $(STORE_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) $(call libs,jansson libconfuse)
-$(BUILD)/bin/trac-all: $(call obj,cli/main_all.c) $(CLI_A)
+$(BUILD)/bin/trac-all: $(call obj,cli/workshop/main.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -o $@ $^ $(STORE_L) $(CLI_L)
-$(BUILD)/bin/tracd-admin: $(call obj,cli/main_admin.c) $(CLI_A)
+$(BUILD)/bin/tracd-admin: $(call obj,cli/workshop/main_admin.c) $(CLI_A)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
 	$(Q)$(CC) $(LDFLAGS) -Wl,--as-needed -o $@ $^ $(STORE_L) $(CLI_L)

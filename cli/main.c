@@ -1,8 +1,21 @@
 /* trac: the commands of the core. */
+#include "cli/commands/publish.h"
 #include "cli/terminal/verb.h"
 #include "cli/verify/verify.h"
 
-/* The next two functions replace those of trac-all. They run only if it is not installed. */
+/* These functions replace those of cli/workshop. They run only if trac-all is not installed. */
+
+int indicators_publish(struct context *c, const struct arguments *a, struct fault *f)
+{
+	(void)c, (void)a;
+	return trac_refuse_workshop(f);
+}
+
+int indicators_fragile(struct context *c, const struct arguments *a, struct fault *f)
+{
+	(void)c, (void)a;
+	return trac_refuse_workshop(f);
+}
 
 int verify_pdf(struct context *c, const struct arguments *a, struct span file,
 	       const struct verifier *authority, struct fault *f)

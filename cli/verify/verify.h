@@ -72,20 +72,15 @@ int verify_pdf(struct context *c, const struct arguments *a, struct span file,
  * if one signature is for both. typed_close() is due; NULL: there is none. */
 struct texts *verify_typed(const char *bundle, const struct verifier *authority);
 
+/* Returns the member that signed the note of a publication or a report. Fails with NULL if the
+ * signature is invalid, or if the member is revoked. */
+const struct member *verify_publisher(const struct registry *r, const char *origin,
+				      struct span note, struct fault *f);
 /* True for the folder that trac indicators --publish wrote, and for its publication.txt. */
 bool verify_is_publication(const char *path);
 int verify_publication(struct context *c, const char *path, const struct verifier *authority,
 		       struct fault *f);
 /* Writes FILE.pdf for FILE.bundle, and returns true if that file can be read. */
 bool verify_pdf_beside(const char *bundle, char out[PATH_MAX]);
-
-struct pdf_signature;
-/* Verifies the PDF of trac report, whose signature is in the file. */
-int verify_report(struct context *c, const char *path, const struct pdf_signature *s,
-		  const struct verifier *authority, struct fault *f);
-
-/* The same for trac receipt. */
-int verify_receipt(struct context *c, const char *path, const struct pdf_signature *s,
-		   const struct verifier *authority, struct fault *f);
 
 #endif

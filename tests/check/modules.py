@@ -5,7 +5,8 @@
 - Of a module, others include only NAME/NAME.h, and use only the symbols that it declares. Libraries
   and the front ends of cli/ may have several headers.
 - Nothing in cli/ uses a subsystem of tracd, and no page or route uses a part of a command.
-- Nothing in cli/core and cli/workshop uses the terminal or the command line.
+- Of cli/, only the front ends use the terminal or the command line.
+- Nothing outside cli/workshop includes one of its headers.
 - Only append_request.c of the module `recording` can build the request that appends events.
 - Only the module `parties` reads donors and recipients, except for the history and for corrections.
 
@@ -21,14 +22,17 @@ from os.path import basename, dirname, exists
 TERMINAL = {'stdout', 'stderr', 'isatty', 'getopt_long', 'printf', '__printf_chk', 'puts'}
 LIBC_WRAPPERS = {'pthread_sigmask', 'malloc', 'calloc', 'realloc'}
 SENDER, QUEUE = 'cli/core/recording/append_request.c', 'cli/core/recording/batch.c'
-PAGES = ('cli/app/', 'cli/web/', 'cli/api/')
+PAGES = ('cli/workshop/app/', 'cli/workshop/web/', 'cli/workshop/api/')
+COMMANDS = {'cli/commands', 'cli/node', 'cli/workshop/commands'}
+WORKSHOP_FRONT_ENDS = {'cli/workshop', *(f'cli/workshop/{name}' for name in (
+    'app', 'web', 'api', 'admin', 'commands', 'render'))}
 # These files show the history, repeat the last action, or undo and edit one.
 HISTORY = ('cli/core/activity/', 'cli/core/corrections/', 'cli/core/actions/describe.c',
-           'cli/core/actions/source.c', 'cli/app/page_history.c', 'cli/app/device_next.c',
+           'cli/core/actions/source.c', 'cli/workshop/app/page_history.c', 'cli/workshop/app/device_next.c',
            'cli/scan/scan.c')
 READERS = [
     # Version 1.3.0 kept some donors only in actions. An erasure asks which workers are left.
-    (r'activity_(find.*|person)', ('cli/core/parties/unnamed.c', 'cli/web/erasure.c')),
+    (r'activity_(find.*|person)', ('cli/core/parties/unnamed.c', 'cli/workshop/web/erasure.c')),
     (r'actions_select', ()),
     # A lookup completes the hand-overs of this workshop, for the module to read. The comparison of
     # two events only asks whether there is a name to leave out.
@@ -50,9 +54,13 @@ FILES = sorted(path for top in ('cli', 'daemon', 'store', 'proto')
                for path in glob.glob(f'{top}/**/*.[ch]', recursive=True))
 
 
+def is_front_end(directory):
+    return 'cli' in (directory, dirname(directory)) or directory in WORKSHOP_FRONT_ENDS
+
+
 def public_header(directory):
     """Returns the only header that others may include, or None if there is no such limit."""
-    if PURPOSE[directory].startswith('a library') or 'cli' in (directory, dirname(directory)):
+    if PURPOSE[directory].startswith('a library') or is_front_end(directory):
         return None
     return f'{directory}/{basename(directory)}.h'
 
@@ -76,6 +84,8 @@ def check_includes():
             other = dirname(header)
             if RANK[other] < RANK[dirname(path)]:
                 yield f'{path}: {header} belongs to a higher directory'
+            elif header.startswith('cli/workshop/') and not path.startswith('cli/workshop/'):
+                yield f'{path}: the core must build without {header}'
             elif other != dirname(path) and public_header(other) not in (None, header):
                 yield f'{path}: of another module, include only {public_header(other)}'
 
@@ -105,11 +115,13 @@ def find_owner(source, directories):
 def check_symbols(owners, uses):
     commands = {name for path in FILES
                 for name in re.findall(r'^const struct verb (\w+) =', read(path), re.M)}
-    commands |= {name for name, places in owners.items() if places <= {'cli/commands', 'cli/node'}}
+    commands |= {name for name, places in owners.items() if places <= COMMANDS}
+    # cli/main.c replaces the few functions of the application that the core calls.
+    replaced = {name for name, places in owners.items() if 'cli' in places and places & COMMANDS}
     for source, symbol in uses:
-        if symbol in owners and dirname(source) not in owners[symbol]:
+        if symbol in owners and dirname(source) not in owners[symbol] and symbol not in replaced:
             yield from check_use(source, symbol, find_owner(source, owners[symbol]))
-        if symbol in TERMINAL and source.startswith(('cli/core/', 'cli/workshop/')):
+        if symbol in TERMINAL and source.startswith('cli/') and not is_front_end(dirname(source)):
             yield f'{source}: a module must not use {symbol}; tell the observer instead'
         if symbol in commands and source.startswith(PAGES):
             yield f'{source}: call a module instead of {symbol}, which belongs to a command'

@@ -75,7 +75,7 @@ class Picker(unittest.TestCase):
 
     def test_changed_tests_come_first_and_then_the_latest_area(self):
         self.change_tests('tests/net/node/one-hub.sh')
-        commit('cli/api/http.c')
+        commit('cli/workshop/api/http.c')
         commit('daemon/usb/import.c')
         self.change_tests('tests/web/scan.mjs')
         names = list(map(name, started(pick('--sample'))))
@@ -90,9 +90,9 @@ class Picker(unittest.TestCase):
             del related[:len(expected)]
 
     def test_an_uncommitted_change_comes_before_the_last_commit(self):
-        commit('daemon/usb/import.c', 'cli/api/http.c')
+        commit('daemon/usb/import.c', 'cli/workshop/api/http.c')
         commit('daemon/usb/import.c')
-        Path('cli/api/http.c').write_text('')
+        Path('cli/workshop/api/http.c').write_text('')
         self.assertIn('net/api/', started(pick('--sample'))[0])
 
     def test_a_sample_builds_two_releases_and_the_rotation_reaches_each(self):
@@ -130,7 +130,7 @@ class Picker(unittest.TestCase):
             'tests/bench/budgets.tsv': 'speed',
             'store/private/schema.sql': 'privatedb',
             'cli/workshop/labels/label.c': 'labels',
-            'cli/app/form.js': 'web',
+            'cli/workshop/app/form.js': 'web',
             'daemon/pages/verify/tree.js': 'pages verify',
             'daemon/gossip/node.c': 'lab replication',
             'README.md': '',

@@ -1,6 +1,6 @@
 /* Fuzz target for a request of the API: its head, credential, cursor, chunks and JSON objects. */
-#include "cli/api/http.h"
-#include "cli/api/objects.h"
+#include "cli/workshop/api/http.h"
+#include "cli/workshop/api/objects.h"
 #include "proto/wire/cursor.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -68,7 +68,7 @@ export async function person({ address = ADDRESS, home = "/", lang = "fr", phone
 	const wait = page.waitForFunction.bind(page)      // asked at each frame, it costs more than the page
 	page.waitForFunction = (test, arg) => wait(test, arg, { polling: 50 })
 	// Until its script runs, a page keeps all keys for the field on top, and it doubts a scan that
-	// comes at once (cli/web/early.js). No person is that fast.
+	// comes at once (cli/workshop/web/early.js). No person is that fast.
 	const loaded = () => page.waitForFunction(() => document.readyState === "complete" &&
 		(typeof isFirst !== "function" || isFirst({ timeStamp: performance.now() - 10 })))
 	for (const name of ["press", "type"]) {

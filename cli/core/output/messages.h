@@ -1,5 +1,5 @@
 /* These messages name a command or an option, so the app has its own wording for each of them
- * (cli/web/advice.c). */
+ * (cli/workshop/web/advice.c). */
 #ifndef TRAC_OUTPUT_MESSAGES_H
 #define TRAC_OUTPUT_MESSAGES_H
 

@@ -5,7 +5,7 @@ $(FONT): | $(BUILD)/machine
 	@[ -e $@ ] || $(PACKAGES) --check fonts-inter-variable
 
 $(BUILD)/gen/$(ASSETS)/icons.css: $(ASSETS)/icons.sh $(ASSETS)/style.css \
-		$(wildcard cli/app/*.[ch] cli/app/*.js cli/web/*.[ch] cli/web/*.js) \
+		$(wildcard $(foreach d,app web,cli/workshop/$(d)/*.[ch] cli/workshop/$(d)/*.js)) \
 		$(wildcard daemon/pages/*.[ch] daemon/http/*.c) \
 		daemon/pages/verify/page.html | $(BUILD)/machine
 	@mkdir -p $(@D)

@@ -103,7 +103,7 @@ def main():
     assert verbs and not unknown, f'say whether these commands read events: {unknown}'
     route = r'"(/[a-z/-]*)",\s+(?:\.where = )?WEB_APART'
     pages = sorted(set(re.findall(route, read('cli/**/*.c'))))
-    routes = sorted(path for file in glob.glob('cli/api/*.json')
+    routes = sorted(path for file in glob.glob('cli/workshop/api/*.json')
                     for path, methods in json.load(open(file)).get('paths', {}).items()
                     if 'get' in methods)
     trial = Trial(*sys.argv[1:])

@@ -1,9 +1,0 @@
-/* /camera: a phone as a scanner. */
-#ifndef TRAC_APP_PAGE_CAMERA_H
-#define TRAC_APP_PAGE_CAMERA_H
-
-#include "cli/web/web.h"
-
-extern const struct web_page pages_camera[];
-
-#endif
