@@ -129,11 +129,16 @@ def request_epoch():
     return run(lac, 'recover', '--new-epoch', '--reason', 'fork', '--yes', '-o', 'lac.epoch')
 
 
+def list_discarded(server):
+    return {event['device'] for fork in server.json('evidence')['forks']
+            for event in fork['discarded_events']} & set(given)
+
+
 def record_again():
-    """Records the true events that the new epoch has discarded."""
-    for fork in authority.json('evidence')['forks']:
-        for serial in {event['device'] for event in fork['discarded_events']} & set(given):
-            lac.equip(serial)
+    """Records the true events that the new epoch has discarded. The server that has read the
+    mislaid drive knows them, even if a restart has kept the fork from the authority."""
+    for serial in list_discarded(authority) | list_discarded(servers[-1]):
+        lac.equip(serial)
 
 
 # --- succeed ---
