@@ -177,6 +177,8 @@ static void ask_record(struct visit *v, const struct drop *d, const json_t *list
 		return;
 	import_total(v, number_in(list, "successful_wipes"),
 		     _("wipes that will be recorded as successful: %s"));
+	import_total(v, number_in(list, "types_corrected"),
+		     _("devices whose type will be corrected: %s"));
 	if (!json_object_get(list, "history"))
 		list_write_questions(v, list, true);
 	ui_record_begin(v, _("The rows of this list will be imported with the column mapping shown "
@@ -497,6 +499,7 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 	import_total(v, number_in(j, "maybe_names"),
 		     _("%s of the inventory numbers may contain people's names, so they are "
 		       "hidden: other members of the network see codes instead"));
+	import_total(v, number_in(j, "types_corrected"), _("devices whose type is corrected: %s"));
 	import_total(v, number_in(j, "repeated"), _("%s identical rows were counted once"));
 	import_total(v, number_in(j, "passed_over"),
 		_("files skipped, such as photos and backups: %s"));

@@ -47,10 +47,15 @@ size_t cell_find_initials(const char *text)
 		size--;
 	if (size < strlen("1/1/26") || size > strlen("2026/10/03"))
 		return 0;
-	for (const char *at = text + size; *(at += strspn(at, signs)); at++) {
-		if (*at < 'A' || *at > 'Z' || count == sizeof letters - 1)
+	const char *at = text + size + strspn(text + size, signs);
+	if (!strncmp(at, "par ", strlen("par ")))
+		at += strlen("par ");
+	for (; *(at += strspn(at, signs)); at++) {
+		const bool is_accented = !strncmp(at, "É", strlen("É"));
+		if ((!is_accented && (*at < 'A' || *at > 'Z')) || count == sizeof letters - 1)
 			return 0;
-		letters[count++] = *at;
+		letters[count++] = is_accented ? 'E' : *at;
+		at += is_accented;
 	}
 	/* « KO » and « HS » are results. */
 	if (count < 2 || cell_result(letters) != letters

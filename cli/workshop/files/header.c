@@ -115,7 +115,11 @@ static void count_titles(struct header *h, const struct map *map)
 
 static void take_better(struct header *best, struct header *other)
 {
-	if (other->known > best->known) {
+	/* Each row of a single column may end with a separator, which the title does not show. */
+	const bool is_divided = other->known && other->known == best->known && best->cells == 1
+				&& other->cells > 1 && other->first == best->first
+				&& other->line == best->line;
+	if (other->known > best->known || is_divided) {
 		struct header before = *best;
 		*best = *other;
 		*other = before;

@@ -356,12 +356,12 @@ int list_open(struct list *l, const char *path, const char *sheet, const struct 
 	l->separator = first->separator;
 	l->first = first->first;
 	l->lacks_titles = first->is_missing;
-	const bool is_guessed = first->is_guessed;
-	if (rc == 0 && (first->known || is_guessed))
+	l->is_guessed = first->is_guessed;
+	if (rc == 0 && (first->known || l->is_guessed))
 		rc = take_header(l, first, f);
 	header_clear(&h);
 	/* of identifiers alone, a row may be refused with the separator that was tried */
-	l->is_untitled = !is_guessed && !has_field(l) && (rc == 0 || f->code == FAULT_INPUT);
+	l->is_untitled = !l->is_guessed && !has_field(l) && (rc == 0 || f->code == FAULT_INPUT);
 	if (rc < 0 || !l->is_untitled)
 		return rc;
 	return header_refuse(&l->csv, l->source.workbook ? ',' : 0, f);

@@ -121,6 +121,7 @@ struct list {
 	struct source source;
 	struct csv csv;
 	bool is_untitled;          /* refused: no title is known. It may be identifiers alone */
+	bool is_guessed;           /* No title is known, but the rows form a table. */
 	bool lacks_titles;         /* The table has no titles, so its columns are numbered. */
 	bool is_report;            /* refused: it is a list of wipes; see list_read_report() */
 	bool is_read;              /* a first reading has seen all cells */

@@ -144,6 +144,41 @@ static bool certifies_run(const struct import *i, const struct import_file *pdf,
 	return true;
 }
 
+/* Writes why a PDF waits. That reason later identifies the report to which the PDF belongs. */
+static void describe_waiting_pdf(const struct report *log, struct fault *out)
+{
+	const char *serial = wiped_disk(log, log->wipe)->serial;
+	char date[30] = "";
+	if (log->wipe->ended.known)
+		found_date(&log->wipe->ended, date);
+	fault_set(out, FAULT_INPUT,
+		  "this certificate belongs to the wipe of %s (%s). It is attached when you answer "
+		  "the question about that wipe",
+		  *serial ? serial : log->device.serial, date);
+}
+
+int attach_waiting_pdf(struct import *i, const struct report *log, const struct report_wipe *e,
+		       struct fields *l, struct fault *f)
+{
+	struct fault why, gone;
+	int rc = 0;
+	describe_waiting_pdf(log, &why);
+	for (unsigned n = 0; *e->remark && n < i->review.count; n++) {
+		const struct waiting_item *item = &i->review.item[n];
+		const char *name = strrchr(item->file, '/');
+		struct import_file pdf;
+		if (strcmp(item->why, why.text) != 0 || !name || !names_run(name, log, e))
+			continue;
+		if (waiting_file_open(i, item, &pdf, &gone) == 0) {
+			rc = import_attach(i, &pdf, f) < 0 ? -1 : attachment_field(&pdf, l, f);
+			waiting_done(&i->review, &item->hash, 0);
+		}
+		import_file_clear(&pdf);
+		break;
+	}
+	return rc;
+}
+
 /* Attaches the log, and the PDF certificates of this run that are stored next to it. */
 static int attach_proofs(struct import *i, struct import_file *log, const struct report_wipe *e,
 			 struct fields *l, struct fault *f)
@@ -161,7 +196,7 @@ static int attach_proofs(struct import *i, struct import_file *log, const struct
 		waiting_done(&i->review, &file->hash, 0);
 		left--;
 	}
-	return 0;
+	return left == EVENT_ATTACHMENTS_MAX - 1 ? attach_waiting_pdf(i, &log->found, e, l, f) : 0;
 }
 
 /* One request records a new final event and retracts the provisional failures that it replaces. A
@@ -254,6 +289,10 @@ int erasure_wait(struct import *i, struct import_file *file, const struct report
 		     disk->model);
 	if (import_wait(i, file, e->line, &what, f) < 0)
 		return -1;
+	for (unsigned k = 0; e->is_remark_open && k < i->files.count; k++) {
+		if (certifies_run(i, &i->files.at[k], file, e))
+			describe_waiting_pdf(&file->found, &i->files.at[k].fault);
+	}
 	file->fault = first;
 	file->waiting++;
 	return 0;

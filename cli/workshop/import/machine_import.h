@@ -227,6 +227,9 @@ int erasures_record(struct import *i, struct import_file *file, struct fault *f)
 /* Adds a wipe of the file to the review list, or updates its item. *f is the reason. */
 int erasure_wait(struct import *i, struct import_file *file, const struct report_wipe *e,
 		 struct fault *f);
+/* Adds to the event of a wipe the PDF certificate that has waited for its remark, if any. */
+int attach_waiting_pdf(struct import *i, const struct report *log, const struct report_wipe *e,
+		       struct fields *l, struct fault *f);
 /* Records what nobody could assign, or has it wait. */
 int import_rest(struct import *i, struct import_file *file, struct fault *f);
 

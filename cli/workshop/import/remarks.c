@@ -90,10 +90,18 @@ static bool has_remark(const struct report *report, const struct hash *remark)
 	return false;
 }
 
+static int count_asked(const struct waiting *r)
+{
+	int count = 0;
+	for (const struct waiting_item *item = r->item; item < r->item + r->count; item++)
+		count += item->state == ITEM_WAITS && remark_is_asked(item);
+	return count;
+}
+
 int remark_record_waiting(struct import *i, const struct report_wipe *answered, bool repeats_undone,
 			  struct fault *f)
 {
-	const int waiting = (int)waiting_count(&i->review);
+	const int waiting = count_asked(&i->review);
 	int rc = 0;
 	for (unsigned n = 0; rc == 0 && n < i->review.count; n++) {
 		const struct waiting_item *item = &i->review.item[n];
@@ -109,7 +117,7 @@ int remark_record_waiting(struct import *i, const struct report_wipe *answered, 
 		import_file_clear(&file);
 	}
 	i->repeats_undone = false;
-	const int settled = waiting - (int)waiting_count(&i->review);
+	const int settled = waiting - count_asked(&i->review);
 	if (rc < 0)
 		return -1;
 	return settled > 0 ? settled : 0;

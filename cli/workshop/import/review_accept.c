@@ -467,6 +467,8 @@ static int record_file(struct acceptance *a, struct fault *f)
 				|| import_attach(a->i, &a->file, f) < 0
 			? -1
 			: 0;
+	if (rc == 0 && a->wipe)
+		rc = attach_waiting_pdf(a->i, &a->file.found, a->wipe, &l, f);
 	if (rc == 0)
 		rc = a->wipe ? send_wipe(a, &l, f) : send_file(a, &l, f);
 	fields_clear(&from);

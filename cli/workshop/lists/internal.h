@@ -61,7 +61,8 @@ struct list_reading {
 			candidate; /* the column's possible field if no other one has it, or NULL */
 	} doubt[CSV_COLUMNS_MAX];
 	enum column_topic topic[CSV_COLUMNS_MAX];
-	bool has_own_types[CSV_COLUMNS_MAX]; /* A cell has a type that its row otherwise lacks. */
+	bool has_own_types[CSV_COLUMNS_MAX];  /* A cell has a type that its row otherwise lacks. */
+	unsigned like_types[CSV_COLUMNS_MAX]; /* the first cells that look like types of devices */
 };
 
 /* The register under which answers are remembered. */

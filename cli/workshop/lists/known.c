@@ -424,7 +424,9 @@ void known_explain_rows(const struct list_plan *i)
 			      "recorded: %s (if they did arrive again, use --again)\n"),
 			    number_text(i->count.here, i->request->french, n));
 	if (i->count.retyped)
-		observer_explain(_("devices whose type is corrected: %s\n"),
+		observer_explain(i->request->is_dry_run
+			    ? _("devices whose type will be corrected: %s\n")
+			    : _("devices whose type is corrected: %s\n"),
 			    number_text(i->count.retyped, i->request->french, n));
 	if (i->count.locks)
 		observer_explain(_("devices recorded as locked: %s\n"),

@@ -73,7 +73,7 @@ int missing_plan_identifier(struct list_plan *plan, struct fault *f)
 	if (names_devices(l) || fields_device(&l->fixed)
 	    || (k ? !k->needs_device : list_column(l, "kind") != NULL))
 		return 1;
-	if (l->columns == 1)
+	if (l->columns == 1 && !l->is_guessed)
 		return fault_set(f, FAULT_INPUT, MESSAGE_NOT_A_LIST);
 	plan->refusal.code = FAULT_NONE;
 	memset(plan->reading.doubt, 0, sizeof plan->reading.doubt);

@@ -402,7 +402,7 @@ static int apply_events(struct list_plan *plan, struct fault *f)
 		plan->batch->options.reports_names = observer_explains();
 	}
 	int rc = rows_record(plan, f) < 0 ? -1 : old_rows_done(plan, f);
-	if (rc == 0 && (plan->batch->result.known_before || plan->count.here))
+	if (rc == 0 && (q->is_dry_run || plan->batch->result.known_before || plan->count.here))
 		rc = types_correct(plan, f);
 	if (plan->count.bad && !q->is_dry_run && bad_rows_keep(plan, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);

@@ -189,6 +189,103 @@ static bool has_next_exit(const struct register_row *a, const struct register_ro
 	return cell_has_date(back) && strcmp(left, back) >= 0;
 }
 
+/* The row of a further loan may leave the arrival empty. It gets that of the loan before it.
+ * Returns 1 if it did, 0 if not, or -1. */
+static int inherit_arrival(struct register_import *r, unsigned at, struct fault *f)
+{
+	struct register_row *row = &r->row[at];
+	if (row->is_refused || fields_value(&row->cells, "arrived_on"))
+		return 0;
+	for (unsigned back = 1; back <= at && back <= STAYS_MAX; back++) {
+		const struct register_row *before = &r->row[at - back];
+		const char *day = fields_value(&before->cells, "arrived_on");
+		if (day && !strcmp(before->key, row->key) && has_next_exit(before, row))
+			return fields_add(&row->cells, "arrived_on", day, f) < 0 ? -1 : 1;
+	}
+	return 0;
+}
+
+static int sort_rows(struct register_import *r, struct fault *f)
+{
+	bool has_changed = false;
+	qsort(r->row, r->row_count, sizeof *r->row, compare_rows);
+	for (unsigned at = 0; at < r->row_count; at++) {
+		const int rc = inherit_arrival(r, at, f);
+		if (rc < 0)
+			return -1;
+		has_changed |= rc > 0;
+	}
+	if (has_changed)
+		qsort(r->row, r->row_count, sizeof *r->row, compare_rows);
+	return 0;
+}
+
+/* Returns true if another sheet has the same loan with its return, or with the same cells. */
+static bool is_copied_loan(const struct register_import *r, const struct register_row *row,
+			   const struct register_row *other)
+{
+	const struct list *l = &r->plan->list;
+	const struct fields *cells = &row->cells;
+	const bool has_ended = cell_has_date(fields_value(&other->cells, "returned_on"))
+			       && !fields_value(cells, "returned_on");
+	const bool is_lent = fields_value(cells, "lent_on")
+			     || !strcmp(register_meaning(r, "status", row_status(cells)), "lent");
+	if (!is_lent || !*find_exit_date(row) || other->is_refused || other->is_repeated
+	    || list_tab(l, row->line) == list_tab(l, other->line))
+		return false;
+	for (const struct field *c = cells->at; c < cells->at + cells->count; c++) {
+		const char *same = fields_value(&other->cells, c->name);
+		const bool may_differ = has_ended && !strcmp(c->name, "status");
+		if (!may_differ && (!same || strcmp(same, c->value) != 0))
+			return false;
+	}
+	return true;
+}
+
+/* A loan that was open at the end of a year is copied to the next sheet, which has its return. */
+static void find_copied_loans(struct register_import *r)
+{
+	for (unsigned k = 0; r->plan->list.tabs > 1 && k < r->row_count; k++) {
+		struct register_row *row = &r->row[k];
+		for (unsigned back = 1; back <= k && back <= STAYS_MAX && !row->is_refused;
+		     back++) {
+			if (!strcmp(r->row[k - back].key, row->key))
+				row->is_repeated |= is_copied_loan(r, row, &r->row[k - back]);
+		}
+	}
+}
+
+static bool states_stock(const struct register_import *r, const struct register_row *row)
+{
+	return !strcmp(register_meaning(r, "status", row_status(&row->cells)), "stock");
+}
+
+/* Returns true if the second row leaves that cell empty, or has the same as the first. */
+static bool repeats_cell(const struct register_row *a, const struct register_row *b,
+			 const char *field)
+{
+	const char *x = fields_value(&a->cells, field), *y = fields_value(&b->cells, field);
+	return !y || (x && !strcmp(x, y));
+}
+
+/* Of two rows with one arrival on different sheets, returns the one that adds nothing, or NULL. */
+static struct register_row *find_repetition(const struct register_import *r, struct register_row *a,
+					    struct register_row *b)
+{
+	const char *back = fields_value(&a->cells, "returned_on"),
+		   *wiped = fields_value(&b->cells, "wiped_on");
+	if (has_next_exit(a, b))
+		return NULL;
+	/* The copy of a device that is back may omit its loan. */
+	if (cell_has_date(back) && states_stock(r, b) && !*find_exit_date(b)) {
+		if (repeats_cell(a, b, "wiped_on") && repeats_cell(a, b, "wipe_result"))
+			return b;
+		if (cell_has_date(wiped) && strcmp(wiped, back) >= 0)
+			return NULL;
+	}
+	return states_stock(r, a) ? a : states_stock(r, b) ? b : NULL;
+}
+
 /* A device that was in stock at the end of a year is copied to the next sheet. */
 static void find_repeated_stays(struct register_import *r)
 {
@@ -197,15 +294,12 @@ static void find_repeated_stays(struct register_import *r)
 	for (struct register_row *row = r->row; l->tabs > 1 && row < r->row + r->row_count; row++) {
 		const char *day = fields_value(&row->cells, "arrived_on");
 		const char *before = kept ? fields_value(&kept->cells, "arrived_on") : NULL;
-		if (day && before && !strcmp(day, before) && !has_next_exit(kept, row)
-		    && !strcmp(row->key, kept->key) && !row->is_refused
+		if (day && before && !strcmp(day, before) && !strcmp(row->key, kept->key)
+		    && !row->is_refused && !row->is_repeated
 		    && list_tab(l, row->line) != list_tab(l, kept->line)) {
-			if (!strcmp(register_meaning(r, "status", row_status(&kept->cells)),
-				    "stock"))
-				kept->is_repeated = true;
-			else if (!strcmp(register_meaning(r, "status", row_status(&row->cells)),
-					 "stock"))
-				row->is_repeated = true;
+			struct register_row *repeated = find_repetition(r, kept, row);
+			if (repeated)
+				repeated->is_repeated = true;
 		}
 		kept = row->is_repeated ? kept : row;
 	}
@@ -254,9 +348,7 @@ static int read_rows(struct register_import *r, struct fault *f)
 			 : 1;
 	while (rc > 0)
 		rc = read_row(r, f);
-	if (rc == 0 && r->row_count)
-		qsort(r->row, r->row_count, sizeof *r->row, compare_rows);
-	return rc;
+	return rc == 0 && r->row_count ? sort_rows(r, f) : rc;
 }
 
 /* --- comparing with the log, some rows at a time --- */
@@ -392,6 +484,7 @@ int register_plan(struct list_plan *plan, struct fault *f)
 	if (!r->db || read_rows(r, f) < 0 || register_settle_values(r, f) < 0)
 		return -1;
 	register_ask_values(r);
+	find_copied_loans(r);
 	find_repeated_stays(r);
 	ask_struck(r);
 	if (register_ask_gaps(r, f) < 0 || register_find_former(r, f) < 0)

@@ -379,24 +379,35 @@ static const struct row_plan *find_conflict(const struct row_plan *p,
 	return result && strcmp(result, "success") != 0 && overlaps(p, p->later) ? p->later : NULL;
 }
 
-static int refuse_conflict(const struct row_plan *p, const struct row_plan *other, struct fault *f)
+static int describe_conflict(const struct row_plan *p, const struct row_plan *other, unsigned line,
+			     struct fault *f)
 {
 	if (other == p->previous)
 		return fault_set(
 			f, FAULT_INPUT,
 			"the row continues line %u, which is not recorded. Correct that line",
-			other->row->line);
+			line);
 	if (other != p->later && row_step_is_loan(&other->step[ROW_EXIT]))
 		return fault_set(
 			f, FAULT_INPUT,
 			"line %u lends the same device. If it came back, write the date of its "
 			"return there, and only later steps in this row. Otherwise check both "
 			"serial numbers",
-			other->row->line);
+			line);
 	return fault_set(f, FAULT_INPUT,
 			 "line %u has the same device at the same time. Check both serial "
 			 "numbers, or delete one row",
-			 other->row->line);
+			 line);
+}
+
+static int refuse_conflict(const struct list *l, const struct row_plan *p,
+			   const struct row_plan *other, struct fault *f)
+{
+	const struct tab *tab = list_tab(l, other->row->line);
+	describe_conflict(p, other, list_row_number(l, other->row->line), f);
+	return tab == list_tab(l, p->row->line)
+		       ? -1
+		       : fault_prefix(f, "see the sheet \"%.60s\"", tab->sheet->name);
 }
 
 static int check_stay(const struct row_plan *p, const struct logged_stay *stay,
@@ -490,7 +501,7 @@ int row_plan_match(struct register_import *r, struct row_plan *p, const struct r
 {
 	const struct row_plan *conflict = find_conflict(p, earlier);
 	if (conflict)
-		return refuse_conflict(p, conflict, f);
+		return refuse_conflict(&r->plan->list, p, conflict, f);
 	p->is_only = !earlier && !p->later && r->is_repeated && p->row->last_arrival;
 	p->is_undone = p->previous && p->previous->is_undone;
 	p->lives = &v->lives;

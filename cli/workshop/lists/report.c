@@ -257,7 +257,7 @@ static uint64_t count_recorded(const struct list_plan *i)
 {
 	const struct list_counts *c = &i->count;
 	return i->batch->result.recorded + c->renumbering - c->mended - c->locks - c->described
-	       + c->retyped - c->retyping;
+	       + (c->retyping ? c->retyped : 0) - c->retyping;
 }
 
 static json_t *recorded_json(const struct list_plan *i)
@@ -434,6 +434,7 @@ json_t *lists_result(const struct list_plan *i)
 	json_object_set_new(j, "doubts", doubts);
 	json_object_set(j, "questions", i->questions);
 	json_object_set_new(j, "successful_wipes", json_integer(i->count.wipes));
+	json_object_set_new(j, "types_corrected", json_integer(i->count.retyped));
 	if (i->history)
 		json_object_set_new(j, "history", register_result(i->history));
 	return j;

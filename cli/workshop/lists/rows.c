@@ -84,7 +84,9 @@ static int keep_disk(struct fields *l, struct fault *f)
 	const char *kind = fields_value(l, "kind"), *type = fields_value(l, "device_type");
 	const char *serial = fields_value(l, "serial"), *model = fields_value(l, "model");
 	const int is = type ? word_value(&trac__medium_type__descriptor, type) : 0;
+	/* "other" is also a type of device. */
 	if (!kind || kind_by_name(kind) != came || !serial || !type
+	    || word_value(&trac__device_type__descriptor, type) > 0
 	    || (is <= 0 && word_value(&trac__component__descriptor, type) != TRAC__COMPONENT__DISK))
 		return 0;
 	type = is > 0 ? word_of(&trac__medium_type__descriptor, is, false) : "other";

@@ -31,6 +31,8 @@
 #define VALUES_MAX 2000
 /* A column with more unknown values probably has models. */
 #define MANY_VALUES 20
+/* The rows in which the other columns are searched for types. */
+#define SAMPLE_ROWS 200
 /* The most warnings about values without an answer. */
 #define WARNINGS_MAX 8
 
@@ -41,6 +43,11 @@ static int type_of(const char *text)
 {
 	const int type = text ? word_value(types, cell_word(FIELD, text)) : 0;
 	return type > 0 ? type : 0;
+}
+
+static bool is_computer(const char *text)
+{
+	return cell_word("is_computer", text) != text;
 }
 
 static bool has_types(const struct column *c)
@@ -103,11 +110,22 @@ static void count_cell(struct list_plan *plan, unsigned column)
 		plan->reading.has_own_types[column] = true;
 }
 
+/* Returns true for a known type, and for a text such as « Ordi portable », but not « PC 12 ». */
+static bool looks_like_type(const char *text)
+{
+	char word[16];
+	snprintf(word, sizeof word, "%.*s", (int)strcspn(text, " "), text);
+	return *text && !strpbrk(text, "0123456789") && (type_of(text) || is_computer(word));
+}
+
 void types_count_row(struct list_plan *plan)
 {
-	for (unsigned i = 0; i < plan->list.columns; i++) {
-		if (has_types(&plan->list.column[i]))
+	const struct list *l = &plan->list;
+	for (unsigned i = 0; i < l->columns; i++) {
+		if (has_types(&l->column[i]))
 			count_cell(plan, i);
+		else if (l->column[i].rows <= SAMPLE_ROWS)
+			plan->reading.like_types[i] += looks_like_type(list_text(l, i));
 	}
 }
 
@@ -118,7 +136,7 @@ static const char *parse_answer(const char *text)
 {
 	if (type_of(text))
 		return word_of(types, type_of(text), false);
-	if (cell_answer("is_computer", text) == ANSWER_YES)
+	if (is_computer(text))
 		return TYPE_COMPUTER;
 	return cell_is_unknown(text) ? TYPE_UNKNOWN : NULL;
 }
@@ -215,20 +233,23 @@ static void warn(struct list_plan *plan, const json_t *entry)
 	char key[SHOWN_KEY_SIZE];
 	if (plan->found.doubts.count >= WARNINGS_MAX)
 		return;
-	if (means(entry, "") && !plan->request->is_attended)
+	const uint64_t unclear = means(entry, TYPE_COMPUTER) ? number_in(entry, "unclear") : 0;
+	/* If no model shows the type, one answer may be right for all rows. */
+	if ((means(entry, "") || unclear == number_in(entry, "count"))
+	    && !plan->request->is_attended)
 		fault_set(plan_warning(plan), FAULT_INPUT,
 			  "rows with the unknown type \"%s\": %u. A device without a type does not "
 			  "count in the FNE indicator. In a file for --map, write "
 			  "%s=TYPE, with a type such as laptop, desktop or other",
 			  quote_text(cell).text, (unsigned)number_in(entry, "count"),
 			  spelling_make_key(FIELD, cell, key));
-	else if (means(entry, TYPE_COMPUTER) && number_in(entry, "unclear"))
+	else if (unclear)
 		fault_set(
 			plan_warning(plan), FAULT_INPUT,
 			"rows with the type \"%s\" whose model does not show which computer it is: "
 			"%u. A device without a type does not count in the FNE indicator. Write "
 			"\"laptop\" or \"desktop\" in these cells",
-			quote_text(cell).text, (unsigned)number_in(entry, "unclear"));
+			quote_text(cell).text, (unsigned)unclear);
 }
 
 /* Asks about a second column of types if the one that is read lacks some of them. */
@@ -240,14 +261,37 @@ static void doubt_second_columns(struct list_plan *plan, const struct column *re
 	}
 }
 
+/* Asks about an unread column that seems to have the types, which the models would overrule. */
+static void doubt_unread_columns(struct list_plan *plan)
+{
+	const struct list *l = &plan->list;
+	const struct kind *k = list_kind(l);
+	if (list_fixed(l, FIELD) || !(plan->reading.is_register || (k && cell_rule(k, FIELD))))
+		return;
+	for (unsigned i = 0; i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		const unsigned like = plan->reading.like_types[i];
+		/* The title « Nature » is also the name of a field of losses and transfers. */
+		const bool is_unread = c->passed == PASSED_UNKNOWN || c->passed == PASSED_TWICE
+				       || !strcmp(c->is.field, "nature");
+		if (is_unread && !c->is.is_mapped && like
+		    && 3 * like >= (c->rows < SAMPLE_ROWS ? c->rows : SAMPLE_ROWS))
+			doubt_column(plan, i, NEED_PERSON, FIELD,
+				     N_("This column may have the types of the devices. What does "
+					"it contain?"));
+	}
+}
+
 void types_plan(struct list_plan *plan)
 {
 	const struct column *read = list_column(&plan->list, FIELD);
 	unsigned unknown = 0, asked = 0;
 	const char *key;
 	json_t *entry;
-	if (!read)
+	if (!read) {
+		doubt_unread_columns(plan);
 		return;
+	}
 	doubt_second_columns(plan, read);
 	struct private_db *db = private_open(plan->request->home, PRIVATE_READ,
 					     &(struct fault){ 0 });
@@ -394,18 +438,21 @@ static int correct_device(struct list_plan *plan, struct copies *copies, const s
 {
 	struct field change = { FIELD, (char *)type };
 	const struct amendment a = { .changes = &(struct fields){ .count = 1, .at = &change } };
-	const unsigned before = copies->count;
+	bool is_corrected = false;
 	for (const struct life_line *line = life->line; line < life->line + life->line_count;
 	     line++) {
 		const Trac__Event *e = line->input->event;
 		if (!may_have_listed_type(plan, line) || !(former >> event_device_type(e) & 1))
 			continue;
+		is_corrected = true;
+		if (plan->request->is_dry_run)
+			break;
 		if (batch_reserve(plan->batch, 2, f) < 0
 		    || batch_cite(plan->batch, line->input, f) < 0
 		    || copies_add(copies, e, &a, f) < 0)
 			return -1;
 	}
-	plan->count.retyped += copies->count > before;
+	plan->count.retyped += is_corrected;
 	return 0;
 }
 
@@ -454,10 +501,13 @@ int types_correct(struct list_plan *plan, struct fault *f)
 {
 	const struct lists_request *q = plan->request;
 	struct copies copies = { plan->batch, .corrected.max = SIZE_MAX };
-	if (q->is_dry_run || !has_answers(plan))
+	if (!has_answers(plan))
 		return 0;
+	/* A dry run works without tracd. */
+	if (q->connect(q->context, q->is_dry_run ? &(struct fault){ 0 } : f) < 0)
+		return q->is_dry_run ? 0 : -1;
 	random_event_id(clock_now_ms(), copies.edit);
-	int rc = q->connect(q->context, f) < 0 ? -1 : list_again(&plan->list, f);
+	int rc = list_again(&plan->list, f);
 	for (int got = 1; rc == 0 && got != 0;) {
 		struct fields row = { 0 };
 		got = list_next(&plan->list, &row, f);
@@ -469,5 +519,5 @@ int types_correct(struct list_plan *plan, struct fault *f)
 	}
 	plan->count.retyping = 2 * copies.count;
 	buffer_clear(&copies.corrected);
-	return rc < 0 ? -1 : batch_send(plan->batch, f);
+	return rc < 0 || q->is_dry_run ? rc : batch_send(plan->batch, f);
 }

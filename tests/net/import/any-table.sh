@@ -55,6 +55,20 @@ list 'AB1234,8TXE006,x' 'AB1235,8TXE007,y'
 exits 0 talk 2 serial yes
 is_here 8TXE006
 
+say "a single column of identifiers is a table, but a text is none"
+list 'Don du CHU, 2026' '' 'Matricules;' '8TXE021;' '8TXE022;'
+refused 65 'TITLE -> serial' import
+exits 0 talk '' serial yes
+is_here 8TXE021
+list 8TXE023 8TXE024
+exits 0 talk '' serial yes
+is_here 8TXE023
+for text in 'Bonjour|merci|Paul' 'Jours|2026-01-05|2026-01-06' 'AB1234|AB1235|à voir|plus tard'; do
+	tr '|' '\n' <<<"$text" >"$FILE"
+	exits 65 import
+	! grep -q 'TITLE -> serial' "$WORK/err" || fail "$text is taken for a list"
+done
+
 say "an identifier may have empty cells"
 list 'Marque;Serial Num' 'HP;8TXE008' 'HP;' 'HP;8TXE009'
 exits 1 talk '' serial yes
@@ -99,6 +113,26 @@ workbook "2025|$TITLES|8TXL001;HP;15/01/2025;19/01/2025;En stock;20/02/2025;20/0
 assert_json '.history.counts | [.new, .lent, .alarms] == [5, 1, 1]' import --json --sheet '*'
 assert_json '.recorded == 0' import --json
 
+say "an open loan is copied to the next sheet, and a further loan needs no arrival"
+OPEN='8TXL002;HP;15/01/2025;19/01/2025;Prêté;20/11/2025;'
+ENDED="${OPEN/Prêté/En stock}20/01/2026"
+NEXT='8TXL002;;;;En stock;20/02/2026;20/03/2026|8TXL002;HP;15/01/2025;;Prêté;20/04/2026;'
+workbook "2025|$TITLES|$OPEN" "2026|$TITLES|$NEXT|$ENDED"
+assert_json '.history.counts | [.new, .lent, .returns] == [7, 1, 2]' import --json
+assert_json '.recorded == 0' import --json
+
+say "the copy of a device that is back does not hide its loan"
+ENDED='HP;15/01/2025;19/01/2025;En stock;20/02/2025;20/03/2025'
+workbook "2025|$TITLES|8TXL003;$ENDED|8TXL004;$ENDED" \
+	"2026|$TITLES|8TXL003;HP;15/01/2025;19/01/2025;En stock;;|8TXL004;HP;15/01/2025;19/01/2026;En stock;;"
+assert_json '.history.counts | [.new, .returns, .in_stock] == [9, 2, 2]' import --json
+assert_json '.devices[0].data == "to_erase"' trac shop show 8TXL003 --json
+assert_json '.devices[0].data == "erased"' trac shop show 8TXL004 --json
+
+say "a conflict names the sheet of the other row"
+workbook "2025|$TITLES|${OPEN/L002/L005}" "2026|$TITLES|8TXL005;HP;15/01/2025;;Prêté;20/04/2026;"
+refused 65 'sheet "2026", row 2: see the sheet "2025": line 2 lends' import
+
 say "an answer displaces an earlier one only if a row fills both columns"
 FILE=$WORK/list.csv
 TITLES="N° de série;Marque;Date d'entrée;Statut;Date de sortie;Foyer;Chez;Vu par"
@@ -111,7 +145,7 @@ list "$TITLES" "8TXJ001;$ROW;Lilas;Jasmin;Paul" "8TXJ002;$ROW;;Iris;Paul"
 refused 65 'in a file for --map' import
 
 say "a date may have initials, which are no result"
-list "N° de série;Marque;Date d'entrée;Date d'effacement" '8TXK001;HP;15/01/26 ML;19/01/26 JP' \
+list "N° de série;Marque;Date d'entrée;Date d'effacement" '8TXK001;HP;15/01/26 par ÉL;19/01/26 JP' \
 	'8TXK002;HP;15/01/26;19/01/26 KO' '8TXK003;HP;15/01/26;19/01/26 HS'
 assert_json '(.history.counts | [.erased_by_date, .refused] == [1, 2])
 	and any(.doubts[].text; test("8TXK001"))' eval 'import --json || true'

@@ -92,3 +92,24 @@ for serial in CZC000000{1,2}; do is_erased "$serial"; done
 answer "$(item remark)" result=success
 data_is shop "$(imei 1)" erased
 check_all
+
+say "a PDF waits with its report, and is attached with the answer"
+mkdir "$WORK/stick"
+declare -A hash
+for serial in 5CG000009{1,2}; do
+	laptop "$serial" 'With a certificate'
+	mv "$WORK/$serial.xml" "$WORK/stick"
+	printf '%%PDF-1.4\n%% %s\n%%%%EOF\n' "$serial" >"$WORK/stick/$serial.pdf"
+	hash[$serial]=$(sha256sum <"$WORK/stick/$serial.pdf" | cut -c1-64)
+done
+before=$(trac shop review --json | jq .waiting)
+exits 65 trac shop import "$WORK/stick" </dev/null
+says 'attached when you answer' trac shop review
+rm -r "$WORK/stick"
+answer "$(item 5CG0000091)" result=success
+grep -q 'now recorded: 1$' "$WORK/answer" || fail "a PDF counts as a wipe: $(cat "$WORK/answer")"
+waits "$before"
+for serial in 5CG000009{1,2}; do
+	assert_json "[.devices[0].events[] | select(.kind == \"data_erased\") | .attachments[]]
+		| length == 2 and any(.sha256 == \"${hash[$serial]}\")" trac shop show "$serial" --json
+done

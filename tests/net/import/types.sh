@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # An unknown type of device is a question, and its answer corrects what 1.5.0 omitted or guessed.
+# A new import also restores a failed wipe that 1.5.0 lost.
 # area: import
 # cost: light
 # releases: 1.5.0
@@ -37,17 +38,33 @@ list own 8TXA00 ";Date d'entrée;RAM;Reconditionné le;Statut;Date de sortie;Pub
 	';05/01/2026;8 Go;08/01/2026;Donné;02/02/2026;low_income'
 list donor 8TXB00 '' ''
 list disks 8TXC00 ';Type disque 1' ';SSD'
+list nature 8TXG00 '' ''
+sed -i '1s/Type/Nature/' "$WORK/nature.csv"
+map nature "${DONOR[@]}"
 map own kind=history donor_type=company
 map donor "${DONOR[@]}"
 map disks "${DONOR[@]}"
 BIN=${release[1.5.0]}
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop
-for name in own donor disks; do import $name -q; done
+for name in own donor disks nature; do import $name -q; done
 trac shop edit 8TXB002 'model=Dock ThinkPad' >/dev/null
+wiped() {
+	printf '%s\n' "N° de série;Date d'entrée;Date d'effacement;Effacement" \
+		"8TXW001;05/01/2026;$1" >"$WORK/wiped.csv"
+	import wiped -q
+}
+map wiped kind=history donor_type=company
+for wipe in '15/01/2026;OK' '16/11/2026;Échec' '15/01/2026;OK'; do wiped "$wipe"; done
 stop shop
 BIN=$TODAY
 start shop
+
+say "the newest copy restores the failure that an older copy has hidden"
+assert_json '.devices[0].data == "erased"' trac shop show 8TXW001 --json
+wiped '16/11/2026;Échec'
+assert_json '.devices[0].data == "failed"' trac shop show 8TXW001 --json
+refused 65 failed:8TXW001:2026-11-16=real wiped '15/01/2026;OK'
 
 for name in own donor disks; do
 	say "$name: without an answer, a script is warned, and the recorded types stay"
@@ -70,6 +87,24 @@ for name in own donor disks; do
 	arrives_once "${prefix[$name]}1"
 done
 assert_json '.figures[0].numerator == 3' trac shop indicators I03 --json
+
+say "an unread column of types is a question, and a dry run counts the corrections"
+refused 0 'Nature -> device_type' import nature
+map nature "${DONOR[@]}" 'Nature -> device_type' "${ANSWERS[@]}"
+says 'type will be corrected: 2' import nature --dry-run
+types_are 8TXG00 'null laptop desktop laptop'
+assert_json '[.recorded, .types_corrected] == [2, 2]' import nature --json
+types_are 8TXG00 'laptop other desktop laptop'
+
+say "a new device of the type other is no disk, and a computer without a model gets advice"
+printf '%s\n' 'N° de série;Type' '8TXH001;Autre' '8TXH002;Périphérique' '8TXH00'{3,4}';PC' \
+	>"$WORK/other.csv"
+map other "${DONOR[@]}" device_type:Périphérique=other
+refused 0 'device_type:PC=TYPE' import other
+types_are 8TXH00 'other other null null'
+map other "${DONOR[@]}" device_type:PC=desktop
+import other -q
+types_are 8TXH00 'other other desktop desktop'
 
 say "a later edit of the type stays"
 trac shop edit 8TXB002 device_type=laptop >/dev/null
