@@ -110,4 +110,34 @@ await p.look("register-failure")
 await proceed()
 await record()
 check(data("5CG8307GGG") !== "erased", "an older copy hides the failure")
+
+// A donor's column of types is first ignored. A second import corrects the guessed type.
+async function chooseGift() {
+	await p.go("/import")
+	await upload(`Nature;Modèle;N° de série;Date de collecte;Type de donateur
+Ordinateur;Latitude 5480;5CG8310KKK;15/01/2024;Entreprise
+Sacoche;ThinkPad Essential;5CG8311LLL;15/01/2024;Entreprise
+Ordi;OptiPlex 3050;5CG8312MMM;15/01/2024;Entreprise
+`)
+}
+async function confirmArrival() {
+	await page.getByLabel("sont-ils déjà à l'atelier").selectOption("received")
+	await proceed()
+}
+await chooseGift()
+await confirmArrival()
+await page.getByLabel("les types des appareils").selectOption("-")
+await proceed()
+await record()
+await chooseGift()
+await page.getByRole("button", { name: "Importer quand même" }).click()
+await page.getByLabel("Nature", { exact: true }).selectOption("device_type")
+await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Appliquer" }).click()])
+await confirmArrival()
+await page.getByLabel("De quel type d'appareil").selectOption("other")
+await proceed()
+await page.getByText("appareils dont le type sera corrigé").waitFor()
+await record()
+await page.getByText("appareils dont le type est corrigé").waitFor()
+check(trac("show", "5CG8311LLL").devices[0].type === "other", "the type is not corrected")
 await p.close()

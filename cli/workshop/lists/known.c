@@ -175,7 +175,7 @@ static bool is_same_arrival(const struct fields *l, const Trac__Event *e)
 /* Finds the arrival of a row among those that this workshop's register has recorded, which have
  * other ids. Version 1.3.0 read some lists of arrivals as registers. A row also has another id
  * after an answer has changed the column of its type. */
-static const Trac__Event *find_register_arrival(const struct list_plan *i, const struct fields *l,
+static const Trac__Event *find_recorded_arrival(const struct list_plan *i, const struct fields *l,
 						const struct view *v)
 {
 	const char *kind = fields_value(l, "kind");
@@ -384,7 +384,7 @@ static int add_row(struct list_plan *i, struct fields *l, struct defaults *d,
 	i->count.back += is_back;
 	if (is_back)
 		return 0;
-	const Trac__Event *arrival = find_register_arrival(i, l, v);
+	const Trac__Event *arrival = find_recorded_arrival(i, l, v);
 	if (arrival) {
 		/* With the id of that event, the row counts as recorded before. */
 		memcpy(d->id, arrival->id.data, EVENT_ID_SIZE);

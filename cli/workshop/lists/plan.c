@@ -298,7 +298,7 @@ static int plan_list(struct list_plan *plan, struct fault *f)
 		return plan->open || (!list_has(l, "arrived_on") && !list_has(l, "date"))
 			       ? read_examples(l, f)
 			       : register_plan(plan, f);
-	/* A person has answered that nothing is to be corrected. */
+	/* A script may correct the types of a recorded list. A person has declined that. */
 	if (plan->reading.is_recorded && !q->is_attended)
 		types_plan(plan);
 	if (plan->reading.is_recorded)

@@ -145,7 +145,7 @@ static int read_row(struct register_import *r, struct fault *f)
 }
 
 /* Returns the date on which the device first leaves, or "". */
-static const char *find_exit_date(const struct register_row *row)
+static const char *find_first_exit(const struct register_row *row)
 {
 	static const char *const fields[] = { "lent_on", "left_on", "given_on", "sold_on",
 					      "recycled_on" };
@@ -160,7 +160,7 @@ static const char *find_exit_date(const struct register_row *row)
 static const char *find_first_date(const struct register_row *row)
 {
 	const char *arrival = fields_value(&row->cells, "arrived_on");
-	return arrival ? arrival : find_exit_date(row);
+	return arrival ? arrival : find_first_exit(row);
 }
 
 /* Sorts the loans that have ended before the other rows with the same arrival. */
@@ -185,7 +185,7 @@ static int compare_rows(const void *left, const void *right)
 /* Returns true if the second row has an exit after the return in the first. */
 static bool has_next_exit(const struct register_row *a, const struct register_row *b)
 {
-	const char *back = fields_value(&a->cells, "returned_on"), *left = find_exit_date(b);
+	const char *back = fields_value(&a->cells, "returned_on"), *left = find_first_exit(b);
 	return cell_has_date(back) && strcmp(left, back) >= 0;
 }
 
@@ -230,7 +230,7 @@ static bool is_copied_loan(const struct register_import *r, const struct registe
 			       && !fields_value(cells, "returned_on");
 	const bool is_lent = fields_value(cells, "lent_on")
 			     || !strcmp(register_meaning(r, "status", row_status(cells)), "lent");
-	if (!is_lent || !*find_exit_date(row) || other->is_refused || other->is_repeated
+	if (!is_lent || !*find_first_exit(row) || other->is_refused || other->is_repeated
 	    || list_tab(l, row->line) == list_tab(l, other->line))
 		return false;
 	for (const struct field *c = cells->at; c < cells->at + cells->count; c++) {
@@ -277,7 +277,7 @@ static struct register_row *find_repetition(const struct register_import *r, str
 	if (has_next_exit(a, b))
 		return NULL;
 	/* The copy of a device that is back may omit its loan. */
-	if (cell_has_date(back) && states_stock(r, b) && !*find_exit_date(b)) {
+	if (cell_has_date(back) && states_stock(r, b) && !*find_first_exit(b)) {
 		if (repeats_cell(a, b, "wiped_on") && repeats_cell(a, b, "wipe_result"))
 			return b;
 		if (cell_has_date(wiped) && strcmp(wiped, back) >= 0)
