@@ -59,7 +59,8 @@ say "a lookup does not read the other logs, and the event loop evaluates no indi
 measure look_up
 say "100 lookups take $COST instructions, and $with_one_log with one log"
 ((COST * 2 < with_one_log * 3)) || fail "the lookups cost much more"
-measure trac authority indicators --by type
+# The table for people also asks for the list of members, to name those whose data is missing.
+measure trac authority indicators --by type --csv
 ((COST * 3 < with_one_log)) || fail "one question costs the loop $COST instructions"
 
 say "a question costs a bounded amount for each workshop and month"
