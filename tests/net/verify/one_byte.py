@@ -16,7 +16,8 @@ from damage import MESSAGES, take_varint
 
 TAGS = [number << 3 | wire for number in range(1, 10) for wire in (0, 2)]
 UNSIGNED = {(6,), (7,), (8,), (5, 2), (5, 3)}
-REFUSALS = {2, 65}
+# 74: a PDF whose embedded proof can no longer be found needs the separate file, which is missing.
+REFUSALS = {2, 65, 74}
 
 
 def flips(data, start, end):
