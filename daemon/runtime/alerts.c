@@ -68,8 +68,8 @@ static void save_incidents(const struct runtime *self)
 	buffer_clear(&file);
 }
 
-/* The loaded incidents are mild. Otherwise a supervisor that restarts tracd when /health fails would
- * do so for ever. */
+/* The loaded incidents are mild. Otherwise a supervisor that restarts tracd when /health fails
+ * would do so for ever. */
 void alerts_load_incidents(struct runtime *self)
 {
 	struct buffer file = { .max = INCIDENTS_BYTES_MAX };
