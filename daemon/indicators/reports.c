@@ -15,9 +15,9 @@
  *
  * A deleted row leaves totals (own_counters.c), which later reports of its period include. A lost
  * row leaves nothing: the reports that covered it stay valid, and later rows are reported
- * beside them. A *re-entry* is a row that replaces a lost one. If such a report may cover the lost
- * row, the re-entry is not reported beside it. Once every hand-over of the period has a row again,
- * one report replaces all others.
+ * beside them. Hubs subtract the hand-overs that were withdrawn from such reports, and show a lower
+ * bound. One report replaces all others once every hand-over of the period has a row again, or
+ * when hubs could no longer see the withdrawals (may_replace_all()).
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -44,9 +44,6 @@
 /* A hub that was updated tells it then: an update that is taken back has told nothing. */
 #define REPORT_AFTER_MS 3600000
 #define FACT_NAME_SIZE 32
-/* The limits on the other hand-overs of a device, and on the successive edits of a hand-over. */
-#define SIBLINGS_MAX 256
-#define VERSIONS_MAX 64
 
 /* --- who reads them --- */
 
@@ -138,18 +135,24 @@ static unsigned statements(struct indicators *self, struct txn *t, struct period
 	}
 }
 
+/* The statements that stay valid beside a later one, because rows of them were lost. */
+struct standing_reports {
+	struct position oldest, newest;
+	uint64_t events; /* the rows that they cover */
+};
+
 /* Returns how many statements were made up to the newest one that stays valid beside this one. Adds
- * the rows that this one covers to *events. */
+ * this one to *all, as its oldest. */
 static unsigned standing_before(struct indicators *self, struct txn *t, struct period p,
-				unsigned number, uint64_t *events)
+				unsigned number, struct standing_reports *all)
 {
 	uint8_t id[EVENT_ID_SIZE];
-	struct position at;
 	statement_id(self, p, number, id);
-	Trac__Event *e = recipients_find_event(self->privatedb, t, id, &at) ? event_stored(t, at)
-									    : NULL;
+	Trac__Event *e = recipients_find_event(self->privatedb, t, id, &all->oldest)
+				 ? event_stored(t, all->oldest)
+				 : NULL;
 	const unsigned standing = e && e->hand_overs ? e->hand_overs->standing : 0;
-	*events += e && e->hand_overs ? e->hand_overs->events : 0;
+	all->events += e && e->hand_overs ? e->hand_overs->events : 0;
 	unpack_free(e);
 	return standing <= number ? standing : 0;
 }
@@ -205,12 +208,11 @@ struct statement {
 	struct hash last_readers;
 	bool replaces;               /* it does not stand beside that one */
 	uint8_t mark[EVENT_ID_SIZE]; /* of that one */
-	bool has_first;              /* lines before first are in statements that stand */
-	struct position first;
-	uint64_t standing_events; /* the rows that those statements cover */
-	uint64_t last_found;      /* the rows of the last statement that still exist */
-	uint64_t deleted_rows;    /* a lower bound of the deleted rows whose totals are in `sums` */
-	bool replaces_all; /* `sums` is the whole period, so no earlier statement stays valid */
+	bool has_standing;           /* lines before standing.newest are in statements that stand */
+	struct standing_reports standing;
+	uint64_t last_found;   /* the rows of the last statement that still exist */
+	uint64_t deleted_rows; /* a lower bound of the deleted rows whose totals are in `sums` */
+	bool replaces_all;     /* `sums` is the whole period, so no earlier statement stays valid */
 	bool has_source;
 	struct hash source; /* of all that the sums depend on, before they are counted */
 	Trac__HandOvers said;
@@ -224,8 +226,6 @@ struct lines {
 	struct hashtable seen; /* ids, because the list has a replaced row twice */
 	unsigned found;
 	uint64_t moved; /* the highest Event.moved of them so far */
-	bool has_reentry;
-	bool has_blank_reentry; /* A re-entry is valid, but lacks the household's situation. */
 };
 
 /* One round over all periods. No transaction stays open between its steps, so each step first adds
@@ -256,6 +256,11 @@ static bool is_early(const struct reporting *r)
 	return r->kind == ROUND_EARLY || r->kind == ROUND_PREVIEW;
 }
 
+static const struct position *standing_end(const struct statement *s)
+{
+	return s->has_standing ? &s->standing.newest : NULL;
+}
+
 static bool has_time(const struct reporting *r)
 {
 	return clock_mono_ms() < r->step_end_ms;
@@ -284,8 +289,14 @@ static bool is_retained(struct indicators *self, const struct recipient *one)
 	return is;
 }
 
-/* Whether the household of a line is not in the log. The line is compared with the bounds by the
- * first entry that lacked the household: the event itself, or the copy that moved it. */
+/* Returns the first entry that lacked the household: the event, or the copy that moved it. */
+static struct position private_since(struct txn *t, struct position at, const Trac__Event *e)
+{
+	return (struct position){ at.log,
+				  e->has_moved ? e->moved : emptied_place(t, at.log, at.index) };
+}
+
+/* Whether the household of a line is not in the log, and the line is within the bounds. */
 static bool is_counted(struct indicators *self, struct txn *t, struct lines *l,
 		       const struct recipient *one, struct position *at)
 {
@@ -294,9 +305,7 @@ static bool is_counted(struct indicators *self, struct txn *t, struct lines *l,
 				 : NULL;
 	bool is = false;
 	if (e && e->has_kept && !is_retained(self, one)) {
-		const struct position since = {
-			at->log, e->has_moved ? e->moved : emptied_place(t, at->log, at->index)
-		};
+		const struct position since = private_since(t, *at, e);
 		is = (!l->after || is_before(self, *l->after, since))
 		     && (!l->before || is_before(self, since, *l->before));
 		l->moved = e->moved > l->moved ? e->moved : l->moved;
@@ -305,90 +314,12 @@ static bool is_counted(struct indicators *self, struct txn *t, struct lines *l,
 	return is;
 }
 
-/* --- re-entries: a lost hand-over was edited, or undone and recorded again --- */
+/* --- lost rows --- */
 
-static bool is_same_id(ProtobufCBinaryData a, ProtobufCBinaryData b)
+/* Returns the number of valid hand-overs whose households are private, with or without a row. */
+static uint64_t count_logged(const struct indicators *self, struct txn *t, struct period p)
 {
-	return a.len == EVENT_ID_SIZE && b.len == EVENT_ID_SIZE && !memcmp(a.data, b.data, a.len);
-}
-
-/* If an edit has made the event, moves *at to its original. An edit records the correction directly
- * after the copy. */
-static bool move_to_original(struct indicators *self, struct txn *t, struct position *at)
-{
-	Trac__Event *copy = event_stored(t, *at);
-	Trac__Event *next = at->index + 1 < log_size(t, at->log)
-				    ? event_stored(t, (struct position){ at->log, at->index + 1 })
-				    : NULL;
-	const bool is_found = copy && next && next->body_case == TRAC__EVENT__BODY_CORRECTED
-			      && is_same_id(next->corrected->replacement, copy->id)
-			      && next->corrected->target.len == EVENT_ID_SIZE
-			      && recipients_find_event(self->privatedb, t,
-						       next->corrected->target.data, at);
-	unpack_free(copy);
-	unpack_free(next);
-	return is_found;
-}
-
-static bool is_withdrawn_without_row(struct indicators *self, struct txn *t, struct position at,
-				     struct period p)
-{
-	Trac__Event *e = event_stored(t, at), *typed = NULL;
-	struct fault ignored; /* Counting the rows reports the error. */
-	const bool is = e && e->has_kept && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-			&& is_in_period(p, recipients_month(e))
-			&& recipients_is_withdrawn(self->privatedb, t, e)
-			&& recipients_read(self->privatedb, e->id.data, &typed, NULL, &ignored)
-				   == 0;
-	unpack_free(typed);
-	unpack_free(e);
-	return is;
-}
-
-static bool is_hand_over(struct txn *t, struct position at)
-{
-	Trac__Event *e = event_stored(t, at);
-	const bool is = e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
-	unpack_free(e);
-	return is;
-}
-
-/* If the event is a re-entry, finds the earliest hand-over of the period that it replaces. */
-static bool find_lost(struct indicators *self, struct txn *t, struct position at, struct period p,
-		      struct position *lost)
-{
-	struct position candidate[1 + SIBLINGS_MAX], version = at;
-	unsigned versions = 0;
-	if (!is_hand_over(t, at))
-		return false;
-	*lost = at;
-	/* After an edit of the serial number, the earlier versions belong to another device. */
-	do {
-		const unsigned count = 1
-				       + kept_siblings(ledger_figures(self->ledger), t, version,
-						       candidate + 1, SIBLINGS_MAX);
-		candidate[0] = version;
-		for (unsigned i = 0; i < count; i++) {
-			if (is_before(self, candidate[i], *lost)
-			    && is_withdrawn_without_row(self, t, candidate[i], p))
-				*lost = candidate[i];
-		}
-	} while (++versions < VERSIONS_MAX && move_to_original(self, t, &version));
-	return position_compare(lost, &at) != 0;
-}
-
-/* Returns true if that hand-over is valid, and its row lacks the household's situation. */
-static bool is_blank(struct indicators *self, struct txn *t, const uint8_t id[EVENT_ID_SIZE])
-{
-	Trac__Event *e;
-	struct fault ignored; /* Counting the row reports the error. */
-	const bool is = recipients_read(self->privatedb, id, &e, NULL, &ignored) > 0
-			&& e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-			&& e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER
-			&& !e->made_available->public_
-			&& !recipients_is_withdrawn(self->privatedb, t, e);
-	unpack_free(e);
-	return is;
+	return coverage_private_hand_overs(t, self->settings->member, first_month_of(p), p.month);
 }
 
 static bool has_lost_rows(const struct statement *s)
@@ -396,20 +327,89 @@ static bool has_lost_rows(const struct statement *s)
 	return s->said.standing > 0 || s->last_found + s->deleted_rows < s->last_events;
 }
 
-/* Returns true for a re-entry whose lost row may be in a statement that stays valid. Also notes the
- * re-entries of a pass that may replace such statements. */
-static bool is_reported_reentry(struct indicators *self, struct txn *t, struct reporting *r,
-				const struct recipient *one, struct position at)
+static struct standing_reports standing_with_last(const struct statement *s)
 {
-	const struct statement *s = &r->statement;
-	struct lines *l = &r->lines;
-	struct position lost;
-	if ((!l->after && !(s->replaces_all && has_lost_rows(s)))
-	    || !find_lost(self, t, at, s->period, &lost))
-		return false;
-	l->has_reentry = true;
-	l->has_blank_reentry |= is_blank(self, t, one->id);
-	return l->after && is_before(self, lost, *l->after);
+	return (struct standing_reports){ s->has_standing ? s->standing.oldest : s->last, s->last,
+					  s->standing.events + s->last_events };
+}
+
+/* How the log of a period differs from the statements that stand and the rows beside them. */
+struct mismatch {
+	struct period period;
+	struct standing_reports standing;
+	uint64_t events;     /* the private events that precede standing.newest */
+	bool has_withdrawn;  /* The statements may count a hand-over that was withdrawn since. */
+	bool has_unreported; /* A valid hand-over may be neither in them nor in a later row. */
+};
+
+static bool is_private_in(struct period p, const Trac__Event *e)
+{
+	return e && e->has_kept && e->id.len == EVENT_ID_SIZE
+	       && is_in_period(p, recipients_month(e));
+}
+
+/* Returns the event that a correction finally concerns, since an undo can be undone too. */
+static Trac__Event *read_target(struct indicators *self, struct txn *t, struct position *at)
+{
+	Trac__Event *e = event_stored(t, *at);
+	for (unsigned i = 0;
+	     e && e->body_case == TRAC__EVENT__BODY_CORRECTED && i < LOOKUP_EVENTS_MAX; i++) {
+		const ProtobufCBinaryData id = e->corrected->target;
+		const bool is_found = id.len == EVENT_ID_SIZE
+				      && recipients_find_event(self->privatedb, t, id.data, at);
+		unpack_free(e);
+		e = is_found ? event_stored(t, *at) : NULL;
+	}
+	return e;
+}
+
+static void compare_correction(struct indicators *self, struct txn *t, struct position at,
+			       struct mismatch *m)
+{
+	Trac__Event *e = read_target(self, t, &at);
+	if (is_private_in(m->period, e) && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+	    && is_before(self, private_since(t, at, e), m->standing.newest)) {
+		/* One that is valid again may have been withdrawn when they were made. */
+		const bool is_withdrawn = recipients_is_withdrawn(self->privatedb, t, e);
+		m->has_withdrawn |= is_withdrawn;
+		m->has_unreported |= !is_withdrawn;
+	}
+	unpack_free(e);
+}
+
+static void compare_entry(struct indicators *self, struct txn *t, struct position at,
+			  struct mismatch *m)
+{
+	struct fault ignored; /* Counting the rows reports the error. */
+	Trac__Event *e = event_stored(t, at);
+	const bool is_private = is_private_in(m->period, e);
+	if (is_private && is_before(self, private_since(t, at, e), m->standing.newest))
+		m->events++;
+	else if (is_private)
+		m->has_unreported |= recipients_is_lost(self->privatedb, e, &ignored) > 0
+				     && !recipients_is_withdrawn(self->privatedb, t, e);
+	else if (e && e->body_case == TRAC__EVENT__BODY_CORRECTED
+		 && is_before(self, m->standing.oldest, at))
+		compare_correction(self, t, at, m);
+	unpack_free(e);
+}
+
+/* Reads all of this node's logs, because a lost row has left no other trace. */
+static struct mismatch find_mismatch(struct indicators *self, struct txn *t,
+				     const struct statement *s)
+{
+	struct mismatch m = { .period = s->period, .standing = s->standing };
+	if (s->last_found < s->last_events)
+		m.standing = standing_with_last(s);
+	for (struct position at = { 1, 0 }; at.log <= log_last(t); at.log++) {
+		const uint64_t size = ledger_is_author(self->ledger, t, at.log)
+					      ? log_size(t, at.log)
+					      : 0;
+		for (at.index = 0; at.index < size; at.index++)
+			compare_entry(self, t, at, &m);
+	}
+	m.has_unreported |= m.events > m.standing.events;
+	return m;
 }
 
 /* --- the passes over a period --- */
@@ -434,8 +434,7 @@ static int continue_pass(struct indicators *self, struct txn *t, struct reportin
 			continue;
 		const uint64_t hash = keyed_hash(one->id, EVENT_ID_SIZE);
 		if (hashtable_find(&l->seen, hash) == HASHTABLE_END
-		    && is_counted(self, t, l, one, &at)
-		    && !is_reported_reentry(self, t, r, one, at)) {
+		    && is_counted(self, t, l, one, &at)) {
 			l->found++;
 			if (hashtable_add(&l->seen, hash) < 0)
 				rc = fault_set(f, FAULT_FULL,
@@ -452,7 +451,8 @@ static int continue_pass(struct indicators *self, struct txn *t, struct reportin
 }
 
 /* Hashes all that the sums of the period depend on. Returns false if that is not known. */
-static bool hash_source(struct indicators *self, const struct reporting *r, struct hash *out)
+static bool hash_source(struct indicators *self, struct txn *t, const struct reporting *r,
+			struct hash *out)
 {
 	const struct period p = r->statement.period;
 	struct buffer b = { .max = ENTRY_SIZE_MAX };
@@ -465,6 +465,7 @@ static bool hash_source(struct indicators *self, const struct reporting *r, stru
 		rows += is_in_period(p, r->list.one[i].month);
 	reports_hash_readers(self, &readers);
 	write_format(&b, "%s %u ", TRAC_VERSION, rows);
+	write_u64(&b, count_logged(self, t, p)); /* The undo of a lost row changes nothing else. */
 	write_bytes(&b, readers.b, HASH_SIZE);
 	const int rc = own_counters_write_version(self, (int)first_month_of(p), (int)p.month, &b,
 						  &ignored);
@@ -532,21 +533,22 @@ static void begin_period(struct indicators *self, struct txn *t, struct reportin
 		if (was->mark.len == sizeof s->mark && !is_premature(e))
 			memcpy(s->mark, was->mark.data, sizeof s->mark);
 		statement_id(self, p, was->standing - 1, id);
-		s->has_first = was->standing > 0
-			       && recipients_find_event(self->privatedb, t, id, &s->first);
+		s->has_standing = was->standing > 0
+				  && recipients_find_event(self->privatedb, t, id,
+							   &s->standing.newest);
 	}
 	unpack_free(e);
-	for (unsigned end = s->has_first ? s->said.standing : 0; end > 0;)
-		end = standing_before(self, t, p, end - 1, &s->standing_events);
-	s->has_source = hash_source(self, r, &s->source);
+	for (unsigned end = s->has_standing ? s->said.standing : 0; end > 0;)
+		end = standing_before(self, t, p, end - 1, &s->standing);
+	s->has_source = hash_source(self, t, r, &s->source);
 	if (r->kind == ROUND_MOVED)
 		begin_phase(r, PHASE_MOVED, NULL, NULL);
 	else if (r->kind == ROUND_VERIFY && s->last_events > 0)
-		begin_phase(r, PHASE_SUM, s->has_first ? &s->first : NULL, &s->last);
+		begin_phase(r, PHASE_SUM, standing_end(s), &s->last);
 	else if (r->kind == ROUND_VERIFY || is_unchanged(self, s))
 		begin_phase(r, PHASE_NEXT, NULL, NULL);
 	else
-		begin_phase(r, PHASE_STATED, s->has_first ? &s->first : NULL, &s->last);
+		begin_phase(r, PHASE_STATED, standing_end(s), &s->last);
 }
 
 /* Begins to count what the period comes to, beside what stands of it. */
@@ -561,10 +563,10 @@ static void begin_sum(struct reporting *r)
 	if (s->number && !s->replaces) {
 		/* lines were lost */
 		s->said.standing = s->number;
-		s->has_first = true;
-		s->first = s->last;
+		s->standing = standing_with_last(s);
+		s->has_standing = true;
 	}
-	begin_phase(r, PHASE_SUM, s->has_first ? &s->first : NULL, NULL);
+	begin_phase(r, PHASE_SUM, standing_end(s), NULL);
 }
 
 /* If rows of the period were deleted or lost, begins to add all remaining rows to the totals of the
@@ -587,20 +589,24 @@ static int begin_sum_with_totals(struct indicators *self, struct reporting *r, s
 	return 0;
 }
 
-/* True if the totals and the remaining rows cover the earlier statements, or else every hand-over
- * that the log has in the period. Otherwise rows were lost, and only those statements have them. */
-static bool may_replace_all(const struct indicators *self, struct txn *t, const struct reporting *r)
+/*
+ * Returns true if the totals and the remaining rows replace the earlier statements. After a loss,
+ * only those statements have the lost rows, so they stay unless the rows are complete again.
+ *
+ * The exception: a hub sees only the net number of hand-overs that a period has gained or lost. An
+ * unreported hand-over would hide a withdrawn one, and the hub would call a false count exact.
+ */
+static bool may_replace_all(struct indicators *self, struct txn *t, const struct statement *s)
 {
-	const struct statement *s = &r->statement;
 	if (s->number > 0 && !s->replaces)
 		return false; /* The last statement is unreadable, so it cannot be corrected. */
 	if (!has_lost_rows(s))
 		return true;
-	if (r->lines.has_blank_reentry || (!s->deleted_rows && !r->lines.has_reentry))
-		return false; /* The earlier statements know more than the rows. */
-	return stated_hand_overs(&s->sums) >= coverage_private_hand_overs(t, self->settings->member,
-									  first_month_of(s->period),
-									  s->period.month);
+	const struct mismatch m = find_mismatch(self, t, s);
+	if (stated_hand_overs(&s->sums) < count_logged(self, t, s->period))
+		return m.has_withdrawn && m.has_unreported;
+	/* Without such a reason, the statements stay for their other events, such as requests. */
+	return m.has_withdrawn || m.has_unreported || s->deleted_rows > 0;
 }
 
 /* --- stating --- */
@@ -641,9 +647,9 @@ static int pack_entries(struct indicators *self, struct statement *s, struct buf
 	int rc = t ? record_pack_own_event(self->record, &e, out, f) : -1;
 	for (unsigned end = s->replaces ? s->number : 0; rc == 0 && end > 0;) {
 		rc = pack_correction(self, s, end - 1, &out[(*count)++], f);
-		end = s->replaces_all
-			      ? standing_before(self, t, s->period, end - 1, &(uint64_t){ 0 })
-			      : 0;
+		end = s->replaces_all ? standing_before(self, t, s->period, end - 1,
+							&(struct standing_reports){ 0 })
+				      : 0;
 	}
 	txn_abort(t);
 	return rc;
@@ -745,7 +751,7 @@ static void add_change(struct indicators *self, const struct statement *s)
 {
 	struct report_changes *to = &self->early.changes;
 	const uint64_t reported = (s->replaces ? s->last_events : 0)
-				  + (s->replaces_all ? s->standing_events : 0);
+				  + (s->replaces_all ? s->standing.events : 0);
 	const uint64_t new_rows = s->said.events > reported ? s->said.events - reported : 0;
 	const uint64_t all = stated_hand_overs(&s->sums), added = new_rows < all ? new_rows : all;
 	to->households += added;
@@ -788,13 +794,17 @@ static int state_period(struct indicators *self, struct reporting *r, struct fau
 	return rc < 0 ? -1 : 0;
 }
 
-static unsigned first_month(const struct reporting *r)
+/* Returns the first month with rows or totals, or an earlier one that has only statements left. */
+static unsigned first_month(struct indicators *self, struct txn *t, const struct reporting *r)
 {
+	struct position ignored;
 	unsigned first = r->first_retained < r->last ? r->first_retained : r->last;
 	for (unsigned i = 0; i < r->list.count; i++) {
 		if (r->list.one[i].month < first)
 			first = r->list.one[i].month;
 	}
+	while (first > 0 && reports_find(self, t, first - 1, &ignored) > 0)
+		first--;
 	return first;
 }
 
@@ -846,15 +856,15 @@ static void begin_month(struct indicators *self, struct txn *t, struct reporting
 		begin_phase(r, may_sweep ? PHASE_SWEEP : PHASE_END, NULL, NULL);
 }
 
-static unsigned first_to_state(const struct indicators *self, const struct reporting *r)
+static unsigned first_to_state(struct indicators *self, struct txn *t, const struct reporting *r)
 {
 	const unsigned next = self->pending.next_month;
 	if (r->kind == ROUND_VERIFY)
 		return indicators_last_due_month() + 1;
 	if (r->kind != ROUND_DUE)
-		return first_month(r);
+		return first_month(self, t, r);
 	/* While events say all, there is nothing to state. */
-	const unsigned first = reports_are_needed(self) ? first_month(r) : r->last + 1;
+	const unsigned first = reports_are_needed(self) ? first_month(self, t, r) : r->last + 1;
 	/* The months that an only member skipped are reported once it has admitted others. */
 	return next < first || next > r->last ? first : next;
 }
@@ -885,12 +895,12 @@ static int count(struct indicators *self, struct txn *t, struct reporting *r, st
 		return rc;
 	if (r->phase == PHASE_STATED)
 		return begin_sum_with_totals(self, r, f);
-	if (r->phase == PHASE_SUM && (!s->replaces_all || may_replace_all(self, t, r)))
+	if (r->phase == PHASE_SUM && (!s->replaces_all || may_replace_all(self, t, s)))
 		return 1;
 	if (r->phase == PHASE_SUM)
 		begin_sum(r);
 	else if (r->lines.moved > s->last_moved)
-		begin_phase(r, PHASE_STATED, s->has_first ? &s->first : NULL, &s->last);
+		begin_phase(r, PHASE_STATED, standing_end(s), &s->last);
 	else
 		r->phase = PHASE_NEXT;
 	return 0;
@@ -906,7 +916,7 @@ static int advance(struct indicators *self, struct reporting *r, struct fault *f
 	if (r->phase == PHASE_LIST && r->kind == ROUND_PREVIEW)
 		self->early.changes = (struct report_changes){ 0 };
 	if (r->phase == PHASE_LIST)
-		begin_month(self, t, r, first_to_state(self, r));
+		begin_month(self, t, r, first_to_state(self, t, r));
 	else if (r->phase == PHASE_NEXT && p.whole_year)
 		begin_period(self, t, r, (struct period){ p.month, false });
 	else if (r->phase == PHASE_NEXT)
