@@ -144,7 +144,7 @@ grep -q "can deduce" "$WORK/out" || fail "the limit of secrecy is not stated: $(
 hub_shows 6 at_least
 trac alpha edit "$ref" public=everyone >/dev/null
 law "after an edit"
-refused 64 "add --yes" trac alpha indicators send
+refused 75 "add --yes" trac alpha indicators send
 assert_json '.households == 5' trac alpha indicators send --yes --json
 hub_shows 5 at_least
 

@@ -108,10 +108,13 @@ lacks '<progress\|>France<'
 says '"The whole network"' page months.csv
 
 say "the last month of a silent workshop is inexact, and its silence is not an awaited number"
+exits 0 trac brest record --quiet received 5CG8ASKLAST maker=HP type=laptop
+wait_for 30 "the hub has the last event of brest" knows_all rennes brest
 go_to 2027-04-01 authority rennes
-assert_json '[.figures[].status] == ["exact", "exact", "at_least"]' \
+# vitre last recorded in January, but its report of that month shows that nothing is missing.
+assert_json '[.figures[].status] == ["exact", "exact", "exact", "at_least"]' \
 	trac rennes indicators I01 --by month --json
-says '(brest): nothing recorded for 7' trac rennes indicators I01
+says '(brest): nothing recorded for 4' trac rennes indicators I01
 exits 0 trac rennes indicators I01 --to 2026-11
 lacks brest
 says I08l trac rennes indicators
