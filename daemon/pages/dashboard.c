@@ -432,7 +432,7 @@ static void write_silent(const struct dashboard *d)
 		return;
 	html_write(p, "<details class=\"card\"%s>\n<summary>%s %u</summary>\n<ul>\n",
 		   silent <= SILENT_SHOWN ? " open" : "",
-		   say(p, "Ateliers sans nouvelles depuis plus de 31 jours\u00a0:",
+		   say(p, "Ateliers sans enregistrement depuis plus de 31 jours\u00a0:",
 		       "Workshops that have recorded nothing for more than 31 days:"),
 		   silent);
 	for (const struct facts_workshop *w = g->workshop; w < g->workshop + g->workshops; w++) {

@@ -118,7 +118,7 @@ wait_for 600 "the devices given are fewer" moved
 others() { awk -F, '$2 + 0 > 0 { print $1, $11 - $2 }' "$WORK/out/$1"; }
 cmp <(others kept) <(others now) || fail "a return reveals the situation of its household"
 fetch '?department=R76' page
-says "Ateliers sans nouvelles depuis plus de 31 jours"
+says "Ateliers sans enregistrement depuis plus de 31 jours"
 
 say "a hub that is restored tells no other numbers than before"
 LD_PRELOAD=$LATE trac occitanie backup "$WORK/saved" --quiet
