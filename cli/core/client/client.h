@@ -33,8 +33,8 @@ struct texts;
 /* How long to wait for tracd to return after its connection was lost. systemd restarts the
  * service after 2 s, and a large store opens within seconds. */
 #define CLIENT_BACK_MS 60000
-/* Maximum number of times one request is sent. systemd gives up on a service that ends 5 times;
- * a request that crashes tracd must not cause that. */
+/* Maximum number of times one request is sent. systemd restarts tracd after every failure, so a
+ * request that crashes tracd would otherwise do so again until the client's deadline. */
 #define CLIENT_SENDS_MAX 4
 /* A command waits this long for derived data. A page or an API request must be answered before the
  * usual timeout of a proxy, which is one minute. */
