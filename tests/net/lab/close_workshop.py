@@ -28,7 +28,7 @@ need(lambda: pont.events(CARRIED), 'the peer has the last event')
 lac.stop()
 pont.stop()
 done = server.start().run(*RETIRE)
-expect(done.returncode == 77 and 'peer workshops' in done.text and not is_revoked('lac'),
+expect(done.returncode == 77 and 'last events: pont' in done.text and not is_revoked('lac'),
        'events that may exist elsewhere are not voided', done.text)
 expect(STOCK in done.stdout, 'the stock is named', done.text)
 
