@@ -28,8 +28,8 @@ WORKSHOP_FRONT_ENDS = {'cli/workshop', *(f'cli/workshop/{name}' for name in (
     'app', 'web', 'api', 'admin', 'commands', 'render'))}
 # These files show the history, repeat the last action, or undo and edit one.
 HISTORY = ('cli/core/activity/', 'cli/core/corrections/', 'cli/core/actions/describe.c',
-           'cli/core/actions/source.c', 'cli/workshop/app/page_history.c', 'cli/workshop/app/device_next.c',
-           'cli/scan/scan.c')
+           'cli/core/actions/source.c', 'cli/workshop/app/page_history.c',
+           'cli/workshop/app/device_next.c', 'cli/scan/scan.c')
 READERS = [
     # Version 1.3.0 kept some donors only in actions. An erasure asks which workers are left.
     (r'activity_(find.*|person)', ('cli/core/parties/unnamed.c', 'cli/workshop/web/erasure.c')),
