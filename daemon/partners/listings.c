@@ -153,15 +153,12 @@ const char *partners_member_commune(const struct partners *self, const struct me
 	return l && *department ? l->commune : m->commune;
 }
 
-int64_t partners_last_contact_ms(const struct partners *self, const struct member *m)
+int64_t partners_noted_contact_ms(const struct partners *self, const struct member *m)
 {
 	const int64_t saved_ms =
 		self->listings->connected_ms[m - registry_member(self->registry, 0)];
 	const int64_t listed_ms = date_of(slot_of(self, m));
-	int64_t connected_ms = replication_last_connected_ms(self->replication, m->link_key);
-	if (!connected_ms && saved_ms <= clock_wall_ms())
-		connected_ms = saved_ms;
-	return connected_ms > listed_ms ? connected_ms : listed_ms;
+	return saved_ms > listed_ms && saved_ms <= clock_wall_ms() ? saved_ms : listed_ms;
 }
 
 /* --- the public address --- */

@@ -46,8 +46,9 @@ const Trac__Listing *partners_find_listing(const struct partners *self, const st
  * free the result. */
 const char *partners_member_title(const struct partners *self, const struct member *m);
 const char *partners_member_commune(const struct partners *self, const struct member *m);
-/* Returns the time of the member's last connection or listing, or 0 if there was none. */
-int64_t partners_last_contact_ms(const struct partners *self, const struct member *m);
+/* Returns the time of the member's listing or of its last saved connection, or 0. Both are at most
+ * a day behind, and need no read from the database. */
+int64_t partners_noted_contact_ms(const struct partners *self, const struct member *m);
 /* Stores the listing of the member that asks, and replies with those that it lacks. */
 void partners_exchange_listings(struct partners *self, const Trac__ListingsRequest *q,
 				const struct member *asker, struct buffer *b);

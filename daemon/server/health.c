@@ -88,11 +88,6 @@ static int check_standing(struct server *self, struct fault *f)
 	return fault_set(f, FAULT_REFUSED, "this node is not a member yet");
 }
 
-static int64_t later(int64_t a_ms, int64_t b_ms)
-{
-	return a_ms > b_ms ? a_ms : b_ms;
-}
-
 /* Returns the authority if this node is a hub that dials it, or NULL. */
 static const struct member *find_dialled_authority(const struct server *self)
 {
@@ -122,7 +117,7 @@ static void note_reached(const struct server *self, const char *name, int64_t at
 static int64_t measure_absence(const struct server *self, const char *file, int64_t reached_ms)
 {
 	const int64_t noted_ms = written_ms(self, file), now_ms = clock_wall_ms();
-	reached_ms = later(reached_ms, noted_ms);
+	reached_ms = later_ms(reached_ms, noted_ms);
 	if (!reached_ms || reached_ms > now_ms)
 		reached_ms = now_ms;
 	if (reached_ms < noted_ms || reached_ms - noted_ms > DAY_MS)
@@ -145,10 +140,10 @@ static int check_servers(struct server *self, struct fault *f)
 	for (unsigned i = 0; i < registry_count(self->registry); i++) {
 		const struct member *m = registry_member(self->registry, i);
 		if (m->role != TRAC__ROLE__WORKSHOP && member_may_link(m))
-			reached_ms = later(reached_ms,
-					   later(replication_last_connected_ms(self->replication,
-									       m->link_key),
-						 record_last_cosigned_ms(self->record, m)));
+			reached_ms = later_ms(reached_ms,
+					      later_ms(replication_last_connected_ms(
+							       self->replication, m->link_key),
+						       record_last_cosigned_ms(self->record, m)));
 	}
 	const int64_t days = measure_absence(self, SERVER_REACHED, reached_ms) / DAY_MS;
 	if (days < SERVER_AWAY_DAYS
@@ -209,12 +204,13 @@ static int check_hubs(struct server *self, struct fault *f)
 						 self->settings->hubs_to_dial);
 	for (unsigned i = 0; i < count && !is_new; i++) {
 		const int64_t heard_ms =
-			later(replication_last_connected_ms(self->replication, hub[i]->link_key),
-			      record_last_cosigned_ms(self->record, hub[i]));
+			later_ms(replication_last_connected_ms(self->replication, hub[i]->link_key),
+				 record_last_cosigned_ms(self->record, hub[i]));
 		const size_t used = strlen(gone);
 		/* Beside a hub, the authority may be off for longer. */
 		const bool is_needed = i == 0 || hub[i]->role == TRAC__ROLE__HUB;
-		if (is_needed && now_ms - later(heard_ms, hub[i]->admitted_ms) > AWAY_DAYS * DAY_MS)
+		if (is_needed
+		    && now_ms - later_ms(heard_ms, hub[i]->admitted_ms) > AWAY_DAYS * DAY_MS)
 			snprintf(gone + used, sizeof gone - used, "%s%s", used ? ", " : "",
 				 hub[i]->name);
 	}
@@ -258,7 +254,7 @@ static int check_backup(struct server *self, struct fault *f)
 				 "network, and would restore it as a standalone workshop");
 	const bool is_nightly = !strcmp(self->settings->home, SERVICE_HOME);
 	const int64_t made_ms = is_nightly ? written_ms(self, "authority.vkey") : 0;
-	const int64_t days = (clock_wall_ms() - later(last.at_ms, made_ms)) / DAY_MS;
+	const int64_t days = (clock_wall_ms() - later_ms(last.at_ms, made_ms)) / DAY_MS;
 	if (days < NIGHTLY_OLD_DAYS)
 		return 0;
 	return !last.at_ms ? fault_set(f, FAULT_ABSENT, "no backup was made yet")
@@ -341,7 +337,7 @@ static int check_sql(struct server *self, struct fault *f)
 		return fault_set(f, FAULT_ABSENT,
 				 "tracd-sql has never run, so PostgreSQL has no events. Start it "
 				 "with systemctl enable --now tracd-sql");
-	if (clock_wall_ms() - later(current_ms, sql.since_ms) < SQL_OLD_MINUTES * INT64_C(60000))
+	if (clock_wall_ms() - later_ms(current_ms, sql.since_ms) < SQL_OLD_MINUTES * INT64_C(60000))
 		return 0;
 	return fault_set(f, FAULT_UNAVAILABLE,
 			 "the copy in PostgreSQL was not updated for more than %d minutes. Run "

@@ -57,6 +57,11 @@ struct web_answer {
 /* Redacts the texts of a standalone log whose alias passes the test. */
 typedef bool removed_test(void *ctx, const char *alias);
 
+static inline int64_t later_ms(int64_t a_ms, int64_t b_ms)
+{
+	return a_ms > b_ms ? a_ms : b_ms;
+}
+
 /* --- server.c --- */
 
 /* Appends a statement to the member log. */

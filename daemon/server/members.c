@@ -34,10 +34,12 @@ int64_t answer_recorded_ms(struct txn *t, uint32_t log, uint64_t held)
 static int64_t last_contact_ms(const struct server *self, struct txn *t, const struct member *m)
 {
 	const uint32_t log = log_find(t, m->origin);
-	const int64_t now_ms = clock_wall_ms(),
-		      met_ms = partners_last_contact_ms(self->partners, m);
-	const int64_t entry_ms = log ? answer_recorded_ms(t, log, log_size(t, log)) : 0;
-	const int64_t last_ms = met_ms > entry_ms ? met_ms : entry_ms;
+	const int64_t now_ms = clock_wall_ms();
+	const int64_t met_ms =
+		later_ms(partners_noted_contact_ms(self->partners, m),
+			 replication_last_connected_ms(self->replication, m->link_key));
+	const int64_t last_ms = later_ms(met_ms,
+					 log ? answer_recorded_ms(t, log, log_size(t, log)) : 0);
 	return last_ms > now_ms || !strcmp(m->name, self->settings->member) ? now_ms : last_ms;
 }
 
@@ -86,12 +88,16 @@ int members_check_silence(struct server *self, struct fault *f)
 {
 	struct buffer names = { .max = FAULT_TEXT_MAX };
 	struct txn *t = txn_begin(ledger_store(self->ledger), false, f);
+	const int64_t limit_ms = clock_wall_ms() - BACKLOG_SILENT_MS;
 	unsigned count = 0;
 	for (unsigned i = 0; t && i < registry_count(self->registry); i++) {
 		const struct member *m = registry_member(self->registry, i);
+		/* Each status request runs this check, so most members must cost no read. */
+		if (later_ms(m->admitted_ms, partners_noted_contact_ms(self->partners, m))
+		    >= limit_ms)
+			continue;
 		const int64_t since_ms = members_silent_since_ms(self, t, m);
-		if (since_ms > 0 && clock_wall_ms() - since_ms > BACKLOG_SILENT_MS
-		    && ++count <= NAMED_MAX)
+		if (since_ms > 0 && since_ms < limit_ms && ++count <= NAMED_MAX)
 			write_format(&names, "%s%s", count > 1 ? ", " : "", m->name);
 	}
 	txn_abort(t);
