@@ -1,12 +1,17 @@
 #!/usr/bin/env bash
 # Every action, at every entrance, records what version 1.5.0 did, except for the listed changes.
 # usage: as-released.sh [ENTRANCE...]    see tests/world/steps.py
+#        as-released.sh --list           prints their names
 # OLD: the directory of other programs to compare with, such as those before a rewrite
 # area: record
-# cost: heavy
+# cost: waiting split
 # releases: 1.5.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+if [ "${1:-}" = --list ]; then
+	PYTHONPATH=tests/lib:tests/world exec /usr/bin/python3 -B -c \
+		'import steps; print(*(taker.__name__ for taker in steps.TAKERS))'
+fi
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=Europe/Paris
