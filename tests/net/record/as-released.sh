@@ -9,8 +9,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ "${1:-}" = --list ]; then
-	PYTHONPATH=tests/lib:tests/world exec /usr/bin/python3 -B -c \
-		'import steps; print(*(taker.__name__ for taker in steps.TAKERS))'
+	sed -n '/^TAKERS = /,/]/p' tests/world/steps.py | grep -oE '[A-Z][a-z][A-Za-z]*'
+	exit
 fi
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
