@@ -25,6 +25,7 @@
 #include "proto/ident/fold.h"
 #include "store/db/library.h"
 #include "store/files/beside.h"
+#include "store/upgrade/text_files.h"
 
 /* Names the first operand that was not given: "REGION" of "HUB REGION". */
 static int refuse_few(const struct context *c, const struct verb *v, int count, struct fault *f)
@@ -188,6 +189,21 @@ static int execute(struct context *c, const struct verb *v, const struct argumen
 	return capture_end(c, &capture, redirect, rc, f);
 }
 
+/* The other commands also work in a home that tracd has yet to convert. */
+static bool needs_data(const struct verb *v)
+{
+	static const struct verb *const others[] = {
+		&verb_status,      &verb_doctor,     &verb_stop,        &verb_restore,
+		&verb_config_list, &verb_config_get, &verb_config_set,  &verb_store_check,
+		&verb_verify,      &verb_version,    &verb_store_repair, &verb_help,
+	};
+	for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+		if (v == others[i])
+			return false;
+	}
+	return true;
+}
+
 static int run_verb(struct context *c, const struct verb *v, int argc, char **argv,
 		    char **whole, struct fault *f)
 {
@@ -212,7 +228,10 @@ static int run_verb(struct context *c, const struct verb *v, int argc, char **ar
 		return print_help(c, v, a.count ? a.operand[0] : NULL, f);
 	if (given(&a, "detail"))
 		zone_select(commune);
-	return check_operands(c, v, &a, f) < 0 ? -1 : execute(c, v, &a, redirect, f);
+	if (check_operands(c, v, &a, f) < 0
+	    || (needs_data(v) && upgrade_check_done(c->home, f) < 0))
+		return -1;
+	return execute(c, v, &a, redirect, f);
 }
 
 int trac_run(struct context *c, int argc, char **argv, struct fault *f)

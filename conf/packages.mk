@@ -9,8 +9,7 @@ CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang shellcheck systemd mandoc bi
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell postgresql \
 	iproute2 nftables firefox-esr git strace qpdf \
 	python3-markdown-it dosfstools fusefat exfatprogs exfat-fuse btrfs-progs fuse3 valgrind \
-	$(PROMTOOL_PACKAGE) $(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES) \
-	$(RELEASED_PACKAGES)
+	$(PROMTOOL_PACKAGE) $(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES)
 # tests/net/import/inbox-tools.sh unpacks Debian's inventory agents, which need these Perl modules
 BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-require-perl \
 	libfile-which-perl libxml-treepp-perl libxml-simple-perl libtext-template-perl \
@@ -24,8 +23,6 @@ PROMTOOL_PACKAGE = $(if $(shell grep -s '^12' /etc/debian_version),prometheus,pr
 SCREENSHOT_PACKAGES = pngquant
 FUZZ_PACKAGES = clang libclang-rt-dev
 COVERAGE_PACKAGES = gcovr
-# what released versions were built with, and this one is not
-RELEASED_PACKAGES = libsmartcols-dev
 DEB_PACKAGES = build-essential debhelper
 DIST_PACKAGES = patchelf xz-utils libzbar0
 # The packages only suggest libzbar0, because its own recommendations include ImageMagick.

@@ -1,6 +1,6 @@
 """Lists all tests of the tree in the current directory, with their areas.
 
-A test describes itself in the lines "cost:", "releases:" and "seeds:" of its opening comment, which
+A test describes itself in the lines "cost:" and "seeds:" of its opening comment, which
 tests/README.md explains. Its areas follow from its path and from tests/areas.tsv.
 """
 import re
@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 
-HEADER_LINE = re.compile(r'^(?:#|/\*) (cost|releases|seeds): (.*?)(?: \*/)?$', re.MULTILINE)
+HEADER_LINE = re.compile(r'^(?:#|/\*) (cost|seeds): (.*?)(?: \*/)?$', re.MULTILINE)
 
 
 @dataclass(frozen=True)
@@ -19,7 +19,6 @@ class Test:
     files: tuple[str, ...]  # A change to one of them changes the test. The first gives its areas.
     cost: str = 'light'
     is_quick: bool = False  # part of make check
-    releases: tuple[str, ...] = ()  # versions, "newest" or "each"
     seeds: range = range(0)  # The command needs one more argument, FIRST:END, in this range.
 
 
@@ -49,14 +48,12 @@ def read_header(source: Path) -> dict[str, str]:
 def network_parts(script: Path, header: dict[str, str], build: str) -> list[Test]:
     """Returns a test for each part of a split script, or else one for the whole script."""
     cost, *words = header.get('cost', 'light').split()
-    versions, _, only_part = header.get('releases', '').partition(' for ')
     scenario = script.with_name(script.stem.replace('-', '_') + '.py')
     parts = ['']
     if 'split' in words:
         parts = subprocess.check_output([script, '--list'], text=True).split()
     return [Test(build, f'{script} {part}'.strip(),
-                 files=(str(script), str(scenario), f'tests/web/{part}.mjs'), cost=cost,
-                 releases=tuple(versions.split()) if only_part in ('', part) else ())
+                 files=(str(script), str(scenario), f'tests/web/{part}.mjs'), cost=cost)
             for part in parts]
 
 
@@ -111,8 +108,7 @@ def all_tests(plain: str, sanitized: str) -> list[Test]:
     for script in find('tests/bench/year.sh'):
         tests.append(Test(plain, f'{script} {plain} 430000', (str(script),), 'heavy'))
     for script in find('tests/country/country.py'):
-        tests.append(Test(plain, f'{script} {plain}/bin 12', (str(script),), 'heavy',
-                          releases=('newest',)))
+        tests.append(Test(plain, f'{script} {plain}/bin 12', (str(script),), 'heavy'))
     for script in find('tests/installed/run.sh'):
         tests += [Test(plain, f'make check-installed SUITE={suite}', (str(script),), 'long')
                   for suite in ('bookworm', 'trixie', 'container')]

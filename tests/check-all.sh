@@ -3,7 +3,7 @@
 # usage: check-all.sh BUILD SANITIZED    make check-all builds both, and calls this script
 set -uo pipefail
 cd "$(dirname "$0")/.." || exit
-unset MAKEFLAGS SINCE RELEASES SUITE STORIES # Each could narrow what is checked.
+unset MAKEFLAGS SINCE SUITE STORIES # Each could narrow what is checked.
 
 # The hash covers the name, the mode and the content of each file.
 hash_tree() {

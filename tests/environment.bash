@@ -8,11 +8,6 @@ export NO_PROXY=$no_proxy
 # Every Python script of a test can import the modules of tests/lib, such as driver.py.
 export PYTHONPATH=$PWD/tests/lib PYTHONDONTWRITEBYTECODE=1
 
-# The versions in the test's line "releases:". The test is given no others, so that the line is
-# complete. File descriptor 255 is the script that bash is running.
-NEEDED_RELEASES=$(sed -n 's/ for .*//; s/^# releases: //p' /proc/$$/fd/255 2>/dev/null || true)
-export NEEDED_RELEASES
-
 # Network tests and loops begin at this time, so that their fixed dates never expire. The day is the
 # same from UTC-11 to UTC+12. Some tests go back five weeks, but not before CLOCK_RELEASED_MS.
 FIXED_TIME=2027-01-15T11:00:00Z
@@ -31,13 +26,14 @@ restart_with_fixed_clock() {
 	local script directory offset
 	script=$(readlink /proc/$$/fd/255) || return 0
 	# The demo, the benchmarks and a network that stays up after its test have the real clock.
-	[[ $script -ef tests/loops/loop.sh || $script = "$(pwd -P)"/tests/net/*/*.sh ]] || return 0
+	[[ $script -ef tests/loops/loop.sh || $script -ef tests/stored/make.sh ||
+		$script = "$(pwd -P)"/tests/net/*/*.sh ]] || return 0
 	[ -z "${KEEP:-}" ] || return 0
 	# The path of a preloaded library can have no space, and other users must be able to read it.
 	directory=$(mktemp -d /tmp/trac-clock-XXXXXX)
 	chmod 755 "$directory"
 	( (trap '' INT TERM HUP && tail --pid=$$ -f /dev/null; rm -r "$directory") &>/dev/null &) </dev/null
-	offset=$(($(date -d $FIXED_TIME +%s) - EPOCHSECONDS))
+	offset=$(($(date -d $FIXED_TIME +%s) - ${EARLIER_S:-0} - EPOCHSECONDS))
 	export FIXED_CLOCK="-DREAL_START_S=$EPOCHSECONDS -DOFFSET_S=$offset"
 	(umask 022 && build_preload "$directory/fixed.so") || exit
 	LD_PRELOAD=$directory/fixed.so exec "$BASH" "$script" "$@"

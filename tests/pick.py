@@ -11,13 +11,13 @@ import subprocess
 import sys
 from collections.abc import Iterable
 from itertools import zip_longest
+from pathlib import Path
 
 from catalogue import Test, all_tests, area_table, areas_of
 
 RECENT_COMMITS = 30
 # The rotation advances slowly, so that one more commit barely changes a sample that has passed.
 TESTS_PER_COMMIT = 5
-COMMITS_PER_RELEASE = 10
 # Without a deadline, the short tests come last, and keep all processors busy until the end.
 START_ORDER = ('waiting', 'heavy', 'light', 'long')
 
@@ -56,24 +56,9 @@ def alternate(related: list[Test], others: list[Test]) -> list[Test]:
     return [test for tests in rounds for test in tests if test]
 
 
-def older_releases(test: Test, versions: list[str]) -> set[str]:
-    return set(test.releases) - {'each', 'newest', versions[-1]}
-
-
-def choose_older_release(changed: list[Test], versions: list[str], commits: int) -> str:
-    """Prefers a release with which a changed test can run."""
-    for test in changed:
-        needed = older_releases(test, versions)
-        if len(needed) == 1:
-            return needed.pop()
-    return versions[commits // COMMITS_PER_RELEASE % (len(versions) - 1)]
-
-
-def format_test(test: Test, releases: Iterable[str] = (), commits: int | None = None) -> str:
-    """With the last two arguments, a test gets only those releases, and only one of its seeds."""
+def format_test(test: Test, commits: int | None = None) -> str:
+    """With the number of commits, a test gets only one of its seeds."""
     command, seeds = test.command, test.seeds
-    if releases and 'each' in test.releases:
-        command = f'env RELEASES={",".join(releases)} {command}'
     if seeds and commits is not None:
         seeds = seeds[commits % len(seeds):][:1]
     if seeds:
@@ -81,11 +66,9 @@ def format_test(test: Test, releases: Iterable[str] = (), commits: int | None = 
     return f'{test.build} {command}'
 
 
-def pick_sample(tests: list[Test]) -> tuple[list[str], list[str]]:
-    """Returns the lines for a run that has a deadline, and the releases that it needs."""
-    listed = subprocess.check_output(['tests/lib/released.sh', '--list'], text=True).split()
-    versions = [release.partition('=')[0] for release in listed]
-    files = recent_files(listed[-1].partition('=')[2])
+def pick_sample(tests: list[Test]) -> list[str]:
+    """Returns the lines for a run that has a deadline."""
+    files = recent_files(Path('tests/stored/releases.tsv').read_text('utf-8').split()[-1])
     commits = int(''.join(git('rev-list', '--count', 'HEAD')) or 0)
 
     ring = rotate([test for test in tests if not test.is_quick], commits)
@@ -93,30 +76,26 @@ def pick_sample(tests: list[Test]) -> tuple[list[str], list[str]]:
     # A changed test says nothing about the other tests of its area.
     test_files = {file for test in tests for file in test.files}
     areas = unique(area for file in files if file not in test_files for area in areas_of(file))
-    older = choose_older_release(changed, versions, commits)
-    releases = [older, versions[-1]]
 
-    omitted = [test for test in ring
-               if test.cost == 'long' or older_releases(test, versions) - {older}]
+    omitted = [test for test in ring if test.cost == 'long']
     first = [test for test in changed if test not in omitted]
     others = {test: areas_of(test.files[0]) for test in ring if test not in changed + omitted}
     related = unique(test for area in areas for test in others if area in others[test])
     ordered = first + alternate(related, [test for test in others if test not in related])
-    lines = [f'# Rotation {commits}, with the releases {" and ".join(releases)}.']
+    lines = [f'# Rotation {commits}.']
     if commits:
         lines += [f'# Changed tests: {len(changed)}, of which this run can start {len(first)}.',
                   f'# Changed areas: {", ".join(areas) or "none"}.']
     else:
         lines += ['# git cannot read a history here, so the changes are unknown.']
-    lines += [format_test(test, releases, commits) for test in ordered]
-    return lines + [f'- {test.command}' for test in omitted], releases
+    lines += [format_test(test, commits) for test in ordered]
+    return lines + [f'- {test.command}' for test in omitted]
 
 
-def pick_whole(tests: list[Test]) -> tuple[list[str], list[str]]:
-    """Returns the lines for a run without a deadline, and the releases that it needs."""
+def pick_whole(tests: list[Test]) -> list[str]:
+    """Returns the lines for a run without a deadline."""
     ordered = sorted(tests, key=lambda test: START_ORDER.index(test.cost))
-    return (unique(format_test(test) for test in ordered),
-            unique(release for test in tests for release in test.releases))
+    return unique(format_test(test) for test in ordered)
 
 
 def select_areas(tests: list[Test], areas: list[str]) -> list[Test]:
@@ -138,8 +117,6 @@ def main() -> None:
     choice.add_argument('--sample', action='store_true',
                         help='all other tests, ordered by recent changes and by the rotation')
     choice.add_argument('--areas', type=str.split, help='only the tests of these areas')
-    parser.add_argument('--releases', action='store_true',
-                        help='print the releases that the tests need, in place of the tests')
     options = parser.parse_args()
 
     tests = all_tests(options.build, options.sanitized or options.build)
@@ -147,8 +124,7 @@ def main() -> None:
         tests = [test for test in tests if test.is_quick]
     if options.areas:
         tests = select_areas(tests, options.areas)
-    lines, releases = pick_sample(tests) if options.sample else pick_whole(tests)
-    for line in releases if options.releases else lines:
+    for line in pick_sample(tests) if options.sample else pick_whole(tests):
         print(line)
 
 

@@ -162,7 +162,7 @@ print_unfinished() {
 	[ ${#stopped[@]} = 0 ] || echo "Stopped at the deadline, without a result: ${#stopped[@]}"
 	[ $((late + omitted_tests)) = 0 ] ||
 		echo "Not started: $((late + omitted_tests)) ($late after the deadline," \
-			"$omitted_tests too long or for other releases). make check-all runs all tests."
+			"$omitted_tests too long). make check-all runs all tests."
 }
 
 summarize() {

@@ -126,17 +126,15 @@ check check-changes check-all coverage: export ALL_BUILT = 1
 BEGAN := $(or $(BEGAN),$(shell date +%s))
 check check-changes check-all: export BEGAN := $(BEGAN)
 
-# $(call build_releases,ARGUMENTS) builds the releases for the tests that pick.py selects. Otherwise
-# the first test would build them within its time limit. The tests report a failure.
-build_releases = tests/pick.py $(1) --releases | \
-	{ xargs -r tests/lib/released.sh >/dev/null 2>&1 || true; }
+# Otherwise the first test of a mixed network would build the release within its time limit. These
+# tests report a failure.
+BUILD_RELEASE = tests/lib/released.sh >/dev/null 2>&1 || true
 
 ifdef AREA
 check:
 	@tests/pick.py $(BUILD) --areas '$(AREA)' >/dev/null
 	$(QUIET_MAKE) packages-check-all
 	$(QUIET_MAKE) all tests
-	@$(call build_releases,$(BUILD) --areas '$(AREA)')
 	@tests/pick.py $(BUILD) --areas '$(AREA)' | V='$(V)' tests/run.sh
 else
 check: packages-check
@@ -148,13 +146,13 @@ endif
 check-changes: MINUTES ?= 27
 check-changes: packages-check-all
 	$(QUIET_MAKE) all tests sanitized
-	@$(call build_releases,$(BUILD) $(SANITIZED) --sample)
+	@$(BUILD_RELEASE)
 	@tests/pick.py $(BUILD) $(SANITIZED) --sample | \
 		V=1 LIMIT=900 DEADLINE=$$(($(BEGAN) + $(MINUTES) * 60)) tests/run.sh
 
 check-all: packages-check-all
 	$(QUIET_MAKE) all tests sanitized
-	@$(call build_releases,$(BUILD) $(SANITIZED))
+	@$(BUILD_RELEASE)
 	@tests/check-all.sh $(BUILD) $(SANITIZED)
 
 # Searches with libFuzzer for TIME seconds in all. TARGETS='csv note' selects targets.

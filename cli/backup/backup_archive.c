@@ -18,7 +18,6 @@
 #include "store/home/saved.h"
 #include "store/home/settings.h"
 #include "store/private/copies.h"
-#include "store/private/migrate.h"
 
 #define NAMES_BYTES_MAX ((size_t)64 << 20)
 #define OUTPUT_BYTES_MAX 300
@@ -29,9 +28,9 @@ static const char *const excluded[] = {
 	/* saved in another way */
 	"store", "attachments", "tracd.conf", "authority.vkey", (PRIVATE_PATH "*"),
 	/* older copies of private data, from which nothing can be erased */
-	(COPIES_BEFORE "*"), (COPIES_DAMAGED),
+	(COPIES_DAMAGED),
 	/* secrets, including the keys of beneficiaries and stray copies */
-	"keys", "private/[0-9a-f]*", ".ssh", "*.key", "*.key.next",
+	"keys", "private", ".ssh", "*.key", "*.key.next",
 	/* the TLS key of the API, and the certificate that is useless without it */
 	(PRIVATE_DIRECTORY "/api-*.pem"),
 	/* the state of this installation */
@@ -64,8 +63,6 @@ static int list_files(char *home, const struct stat *target, struct buffer *name
 		      archive_left_out *left_out, void *ctx, struct fault *f)
 {
 	char *const roots[] = { home, NULL };
-	/* after the migration, private/ holds only the keys of beneficiaries */
-	const bool needs_private = migrate_is_due(home);
 	FTS *tree = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 	if (!tree)
 		return folder_fault(f, home, "cannot be read");
@@ -74,8 +71,7 @@ static int list_files(char *home, const struct stat *target, struct buffer *name
 			continue;
 		const char *name = e->fts_path + strlen(home) + 1;
 		const int needed = S_ISDIR(e->fts_statp->st_mode) ? R_OK | X_OK : R_OK;
-		if (is_excluded(e->fts_path, name, e->fts_statp, target)
-		    || (!needs_private && !strcmp(name, "private"))) {
+		if (is_excluded(e->fts_path, name, e->fts_statp, target)) {
 			fts_set(tree, e, FTS_SKIP);
 		} else if (e->fts_info != FTS_SL && access(e->fts_path, needed) < 0) {
 			left_out(ctx, e->fts_path);

@@ -17,24 +17,11 @@
 #include "store/private/copies.h"
 #include "store/private/facts.h"
 #include "store/private/journal_rows.h"
-#include "store/private/migrate.h"
+#include "store/upgrade/text_files.h"
 #include "store/upkeep/backup.h"
 
 /* The largest limit that an older version had for one of its files. */
 #define OLD_FILE_MAX ((size_t)256 << 20)
-
-/* The files in the backups of older versions, and their places in a home. */
-static const struct {
-	const char *name, *directory, *path;
-} old_file[] = {
-	{ "people", PRIVATE_DIRECTORY, PRIVATE_DIRECTORY "/people" },
-	{ "notes", PRIVATE_DIRECTORY, PRIVATE_DIRECTORY "/notes" },
-	{ "texts", PRIVATE_DIRECTORY, PRIVATE_DIRECTORY "/texts" },
-	{ "review.jsonl", PRIVATE_DIRECTORY, PRIVATE_DIRECTORY "/review.jsonl" },
-	{ "recipients", "private", "private/recipients" },
-	{ "households", "households", "households/told.txt" },
-};
-#define OLD_FILES (sizeof old_file / sizeof *old_file)
 
 static bool has_data(const char *folder, const char *name)
 {
@@ -49,15 +36,10 @@ static bool has_file(const char *folder, const char *name)
 	return home_path(folder, name, path) && access(path, F_OK) == 0;
 }
 
-static bool awaits_migration(const char *home)
-{
-	return !has_file(home, PRIVATE_PATH) && migrate_is_due(home);
-}
-
 bool private_is_old_file(const char *name)
 {
-	for (size_t i = 0; i < OLD_FILES; i++) {
-		if (!strcmp(name, old_file[i].name))
+	for (const struct old_backup_file *old = old_backup_files; old->name; old++) {
+		if (!strcmp(name, old->name))
 			return true;
 	}
 	return false;
@@ -111,15 +93,9 @@ int private_save(const char *home, struct span rows, const char *folder, struct 
 	if (made_path(folder, PRIVATE_FILE, path, f) < 0)
 		return -1;
 	struct private_db *db = private_open(home, PRIVATE_READ, f);
-	int rc = db ? 0 : -1;
-	if (rc == 0 && awaits_migration(home)) {
-		rc = contents_count(db, out, f);
-		unlink(path); /* empty: the caller has checked that it may be replaced */
-	} else if (rc == 0) {
-		rc = write_snapshot(db, path, made, to, f) < 0 || add_rows(to, rows, f) < 0
-			     ? -1
-			     : verify_file(to, out, f);
-	}
+	const bool is_written = db && write_snapshot(db, path, made, to, f) == 0
+				&& add_rows(to, rows, f) == 0;
+	const int rc = is_written ? verify_file(to, out, f) : -1;
 	private_close(db);
 	return rc;
 }
@@ -127,8 +103,8 @@ int private_save(const char *home, struct span rows, const char *folder, struct 
 void private_remove_old_files(const char *folder)
 {
 	char path[PATH_MAX];
-	for (size_t i = 0; i < OLD_FILES; i++) {
-		if (home_path(folder, old_file[i].name, path))
+	for (const struct old_backup_file *old = old_backup_files; old->name; old++) {
+		if (home_path(folder, old->name, path))
 			unlink(path);
 	}
 }
@@ -143,7 +119,7 @@ int private_verify(const char *folder, struct private_counts *out, struct fault 
 	if (access(path, F_OK) == 0)
 		return verify_file(path, out, f);
 	struct private_db *db = private_open_memory(f);
-	const bool is_good = db && migrate_read(db, folder, MIGRATE_BACKUP, f) >= 0
+	const bool is_good = db && upgrade_read_backup(db, folder, f) >= 0
 			     && contents_count(db, out, f) == 0;
 	private_close(db);
 	return is_good ? 0 : -1;
@@ -168,15 +144,18 @@ static int restore_old_files(const char *folder, const char *home, struct made *
 			     struct fault *f)
 {
 	char from[PATH_MAX], to[PATH_MAX];
-	for (size_t i = 0; i < OLD_FILES; i++) {
-		const mode_t mode = strcmp(old_file[i].directory, PRIVATE_DIRECTORY) ? 0600 : 0660;
-		if (!has_file(folder, old_file[i].name))
+	for (const struct old_backup_file *old = old_backup_files; old->name; old++) {
+		const mode_t mode = strcmp(old->directory, PRIVATE_DIRECTORY) ? 0600 : 0660;
+		if (!has_file(folder, old->name))
 			continue;
-		if (made_path(folder, old_file[i].name, from, f) < 0
-		    || made_path(home, old_file[i].path, to, f) < 0
-		    || make_directory(home, old_file[i].directory, made, f) < 0
+		if (made_path(folder, old->name, from, f) < 0
+		    || made_path(home, old->path, to, f) < 0
+		    || make_directory(home, old->directory, made, f) < 0
 		    || made_copy(made, from, to, OLD_FILE_MAX, mode, f) < 0)
 			return -1;
+		/* Without this marker, trac waits until tracd has converted the file. */
+		if (home_path(home, PRIVATE_CREATED, to))
+			unlink(to);
 	}
 	return 0;
 }
@@ -289,8 +268,8 @@ int private_read_held(const char *folder, struct private_held *out, struct fault
 	const bool has_database = has_file(folder, PRIVATE_FILE);
 	*out = (struct private_held){ .has_old_files = !has_database
 						       && has_file(folder, ARCHIVE_FILE) };
-	for (size_t i = 0; i < OLD_FILES; i++)
-		out->has_old_files |= has_data(folder, old_file[i].name);
+	for (const struct old_backup_file *old = old_backup_files; old->name; old++)
+		out->has_old_files |= has_data(folder, old->name);
 	if (!has_database)
 		return 0;
 	if (made_path(folder, PRIVATE_FILE, path, f) < 0)
@@ -310,7 +289,7 @@ static int covers_old_files(const char *home, struct private_db *db, const struc
 	uint64_t restored;
 	if (fact_get_number(db, FACT_MIGRATED, &is_migrated, f) < 0)
 		return -1;
-	if (!is_migrated && !awaits_migration(home))
+	if (!is_migrated)
 		return 0;
 	return saved_restored_entries(home, &restored) ? old->own_entries <= restored
 						       : old->is_of_home;

@@ -14,8 +14,7 @@
 bool private_is_old_file(const char *name);
 
 /* Writes a snapshot of the home's database, with those rows of the journal, to the folder of a
- * backup, and verifies it. A home that tracd has yet to migrate has no database: its files are in
- * the archive (backup_archive.h). */
+ * backup, and verifies it. */
 int private_save(const char *home, struct span rows, const char *folder, struct made *made,
 		 struct private_counts *out, struct fault *f);
 /* Removes the files of an older version from a backup that has been replaced. */

@@ -251,26 +251,23 @@ static int say_compared(struct context *c, const Trac__IndicatorReply *was,
 
 /* --- the verb --- */
 
-/* Released versions accept these combinations, so they cause a warning and not an error. */
-static void warn_ignored(const struct context *c, const struct arguments *a)
+static int check_combination(const struct arguments *a, struct fault *f)
 {
 	static const char *const of_publication[] = { "at", "publish", "threshold" };
-	if (given(a, "population")) {
-		for (size_t i = 0; i < sizeof of_publication / sizeof *of_publication; i++) {
-			if (given(a, of_publication[i]))
-				wrap_format(c->err, _("--%s has no effect, because --population "
-						      "only prints I23 from the current data. Run "
-						      "a separate command without --population.\n"),
-					    of_publication[i]);
-		}
-	} else if (given(a, "publish")) {
-		for (int i = 0; i < a->count; i++)
-			wrap_format(c->err, _("%s has no effect, because --publish always writes "
-					      "the same indicators.\n"), safe(a->operand[i]));
-	} else if (given(a, "threshold")) {
-		wrap_format(c->err, _("--threshold has no effect, because it applies only to "
-				      "--publish. Small counts are not hidden in this output.\n"));
+	for (size_t i = 0; i < sizeof of_publication / sizeof *of_publication; i++) {
+		if (given(a, "population") && given(a, of_publication[i]))
+			return fault_set(f, FAULT_USAGE,
+					 "--population prints only I23, from the current data. Remove --%s",
+					 of_publication[i]);
 	}
+	if (given(a, "publish") && a->count > 0)
+		return fault_set(f, FAULT_USAGE,
+				 "--publish always writes the same indicators. Remove \"%s\"",
+				 safe(a->operand[0]));
+	if (given(a, "threshold") && !given(a, "publish"))
+		return fault_set(f, FAULT_USAGE,
+				 "--threshold hides small counts only with --publish. Add that, or remove --threshold");
+	return 0;
 }
 
 /* A budget belongs to one contract and has one tax basis. */
@@ -291,7 +288,8 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const struct indicator_request request = indicator_options(c, a);
 	struct indicator_table t;
-	warn_ignored(c, a);
+	if (check_combination(a, f) < 0)
+		return -1;
 	if (given(a, "population"))
 		return indicators_fragile(c, a, f);
 	if (indicators_prepare(&t, &request, f) < 0)

@@ -10,7 +10,6 @@
 #include "cli/core/privacy/privacy.h"
 #include "cli/terminal/verb.h"
 #include "store/private/copies.h"
-#include "store/private/migrate.h"
 
 static json_t *person_json(const struct people_row *one)
 {

@@ -368,59 +368,6 @@ static bool corrects_fields(const struct fields *all)
 	return has_other && fields_value(all, "target") && !fields_value(all, "replacement");
 }
 
-/* Returns true if trac record will accept the words as a description. */
-static bool is_valid_description(const char *home, const struct arguments *a)
-{
-	struct batch *b = malloc(sizeof *b);
-	struct typed_action t = { 0 };
-	struct statement *s = &t.statement;
-	const struct action_request request = { .statement = s, .batch = b };
-	struct fault f; /* trac record reports it. */
-	const bool is_valid = batch_open(b, home, &f) == 0
-			      && statement_read_words(s, "edited", a->operand, a->count, &f) == 0
-			      && action_select_stated(&t.selection, s, b, &f) == 0
-			      && action_plan(&t.selection, &request, &t.plan, &f) == 0
-			      && action_validate(&t.plan, 0, b, &f) == 0;
-	typed_action_clear(&t);
-	batch_close(b);
-	free(b);
-	return is_valid;
-}
-
-/* Corrects the maker, unless trac record will refuse another field of the event. */
-static int edit_maker_first(struct command *k, const struct arguments *a, struct fault *f)
-{
-	struct field maker = { "maker", (char *)fields_value(&k->changes, "maker") };
-	struct correction_request q = k->request;
-	if (!is_valid_description(k->c->home, a))
-		return 0;
-	q.changes = &(struct fields){ .count = 1, .at = &maker };
-	q.no_names = false;
-	const int rc = correction_edit(&q, &k->result, f);
-	if (k->result.recorded && !k->c->quiet)
-		wrap_format(k->c->err, _("The maker of %s was corrected.\n"), safe(q.target));
-	return rc;
-}
-
-/* Released versions recorded an "identified" event for any device, and with any of its fields. That
- * remains so where an edit is impossible, but a maker is corrected first. Returns 1 for an edit. */
-static int prepare_edited(struct command *k, const struct arguments *words, struct fault *f)
-{
-	struct correction_request q = k->request;
-	struct selection a;
-	const int rc = action_select(&a, &q.by, (char *const *)&q.target, 1, f);
-	const bool is_editable = rc == 0 && a.device->known.candidates == 1
-				 && action_can_edit(a.device);
-	bool is_edit = k->changes.count > 0;
-	action_clear(&a);
-	if (!is_editable)
-		return rc < 0 ? -1 : fields_value(&k->changes, "serial") != NULL;
-	for (unsigned i = 0; i < k->changes.count; i++)
-		is_edit &= correction_is_device_field(k->changes.at[i].name);
-	return is_edit || !fields_value(&k->changes, "maker") ? is_edit
-							      : edit_maker_first(k, words, f);
-}
-
 int record_as_edit(struct context *c, const char *kind, const struct arguments *a, struct fault *f)
 {
 	const struct action *action = kind_by_name(kind) ? NULL : action_typed(kind);
@@ -445,7 +392,7 @@ int record_as_edit(struct context *c, const char *kind, const struct arguments *
 	} else if (rc == 0) {
 		if (!has_device)
 			take_target(&k, "serial", target);
-		rc = *k.request.target ? prepare_edited(&k, a, f) : 0;
+		rc = *k.request.target != '\0';
 	}
 	if (rc > 0) {
 		json_t *more = json_pack("{s:i, s:[]}", "repeated", 0, "beneficiaries");

@@ -189,7 +189,7 @@ static int record_words(struct command *r, const char *word, const struct argume
 	if (statement_read_words(&t->statement, word, a->operand, a->count, f) < 0
 	    || select_devices(t, f) < 0 || typed_action_plan(t, f) < 0)
 		return -1;
-	/* A literal event gets no question, and its device was not looked up. */
+	/* An event without a device that could be looked up gets no question. */
 	t->batch->options.is_attended &= t->statement.action || t->selection.device->is_open;
 	if (try_all(r, f) < 0)
 		return -1;

@@ -98,9 +98,6 @@ static int ask_details(struct typed_action *t, unsigned *asked, struct fault *f)
 	int rc = 0;
 	if (disk)
 		return record_ask(t->context, form, disk, false, &t->statement, f);
-	/* Released versions asked nothing of a complete event, and a script may have a terminal. */
-	if (!*asked && fields_value(&form->event, "public"))
-		return 0;
 	if (gaps & ~*asked & FNE_GAP_PUBLIC) {
 		*asked |= FNE_GAP_PUBLIC;
 		rc = record_ask(t->context, form, "public", true, &t->statement, f);

@@ -37,7 +37,7 @@ struct scan {
 	struct fields always;
 	struct buffer out;
 	char kept[PATH_MAX];           /* the file that is asked about first; "": none */
-	struct fields heap;            /* at a terminal: devices scanned since the last act */
+	struct fields heap;            /* devices scanned since the last act */
 	int64_t heap_ms;
 	struct selection all;          /* one act for all of them; without devices: none is open */
 	struct talk group;             /* asks about the first device of that act */
@@ -50,13 +50,18 @@ static struct talk *scan_talk(struct scan *b)
 	return b->all.count ? &b->group : &b->talk;
 }
 
+static struct fields *last_event(struct talk *s)
+{
+	return &s->pending[s->pending_count - 1];
+}
+
 /* Whether what a person is to agree to hands a device to somebody. */
 static bool is_given(struct scan *b)
 {
-	const struct talk *s = scan_talk(b);
+	struct talk *s = scan_talk(b);
 	const char *kind = s->want == WANT_RECORD && s->form.known.ident.count
-		? fields_value(s->pending, "kind") : NULL;
-	return kind && !strcmp(kind, "made_available") && !is_hand_back(s->pending);
+		? fields_value(last_event(s), "kind") : NULL;
+	return kind && !strcmp(kind, "made_available") && !is_hand_back(last_event(s));
 }
 
 void scan_print(FILE *out, struct buffer *text)
@@ -82,7 +87,7 @@ void scan_print(FILE *out, struct buffer *text)
 #define OWN_ENTRIES_MAX 60
 /* More than these entries can belong to. */
 #define ACTS_AT_ONCE (2 * OWN_ENTRIES_MAX)
-/* Older events are offered by their device, at a terminal. */
+/* Older events are offered by their device. */
 #define OWN_DAYS_MAX 7
 #define DAY_MS (24 * 60 * 60 * INT64_C(1000))
 
@@ -92,8 +97,7 @@ static const struct life_line *own_before(const struct scan *b, const struct liv
 					  uint64_t entry, const struct life **is_of)
 {
 	const char *about = b->talk.about;
-	const int64_t since_ms = b->talk.is_typed && *about ? 0
-		: clock_now_ms() - OWN_DAYS_MAX * DAY_MS;
+	const int64_t since_ms = *about ? 0 : clock_now_ms() - OWN_DAYS_MAX * DAY_MS;
 	const struct life_line *line, *newest = NULL;
 	for (unsigned i = 0, n = 0; (line = lives_next(l, &i, &n));) {
 		const struct life *of = i < l->count ? &l->life[i] : NULL;
@@ -114,15 +118,14 @@ static const struct life_line *own_before(const struct scan *b, const struct liv
 	return newest;
 }
 
-/* Asks for the last entries of the own log, whoever recorded them, or at a terminal for all about a
- * device. */
+/* Asks for the last entries of the own log, whoever recorded them, or for all about a device. */
 static int recall_ask(const struct scan *b, struct query *k, struct fault *f)
 {
 	char entry[OWN_ENTRIES_MAX][REFERENCE_MAX];
 	char *list[OWN_ENTRIES_MAX] = { (char *)b->talk.about };
 	struct batch own;
 	unsigned count = 0;
-	if (b->talk.is_typed && *b->talk.about)
+	if (*b->talk.about)
 		return query_run(
 			k, &(struct query_request){ .home = b->c->home, .list = list, .count = 1 },
 			f);
@@ -154,8 +157,7 @@ static const struct activity_entry *act_before(struct activity *all, unsigned *a
 	return NULL;
 }
 
-/* Offers what was recorded last: at a terminal whole acts of any day, and what was recorded
- * otherwise. */
+/* Offers what was recorded last: whole acts of any day, and what was recorded otherwise. */
 static void recall(struct scan *b)
 {
 	struct talk *s = &b->talk;
@@ -163,7 +165,7 @@ static void recall(struct scan *b)
 	char entry[REFERENCE_MAX] = "", time[TIME_TEXT];
 	const struct life *of = NULL;
 	struct query k = { 0 };
-	const bool has_acts = s->is_typed && !*s->about;
+	const bool has_acts = !*s->about;
 	struct activity all = { .home = has_acts ? b->c->home : NULL, .with_recipients = true };
 	struct fault f;
 	unsigned count = 0, left = s->older, at = 0;
@@ -273,8 +275,7 @@ static int send_events(struct scan *b, struct activity_commit *act, unsigned *se
 					  .is_one_action = act != NULL };
 	int rc = reconnect(b, f);
 	const uint64_t before = b->batch.result.acknowledged;
-	/* At a terminal, the dialogue has shown the warnings that follow from the device's
-	 * status. */
+	/* The dialogue has shown the warnings that follow from the device's status. */
 	b->batch.options.reports_warnings = true;
 	b->batch.options.confirmed = act ? WARNINGS_OF_STATUS : NULL;
 	if (act && confirms_repetition(b, s->pending))
@@ -324,9 +325,7 @@ static void send_pending(struct scan *b)
 	struct talk *s = &b->talk;
 	unsigned sent;
 	struct fault f;
-	if (s->pending_count == 1)
-		action_set_recipient(s->pending, b->person);
-	const bool is_act = s->is_typed && s->pending_count == 1 && s->form.known.ident.count
+	const bool is_act = s->pending_count == 1 && s->form.known.ident.count
 			    && action_of_event(s->pending);
 	const int rc = is_act ? send_act(b, &sent, &f) : send_events(b, NULL, &sent, &f);
 	talk_sent(s, sent, rc < 0 ? lang_fault(&f, words) : NULL, &b->out);
@@ -344,15 +343,14 @@ static void scan_look(struct scan *b)
 		form_append_fault(&f, &b->out);
 		return;
 	}
-	if (s->is_typed)
-		action_find_containing(b->c->home, s->form.typed, &known);
+	action_find_containing(b->c->home, s->form.typed, &known);
 	talk_looked(s, &known, &b->out);
 	talk_ask_alike(s);
 	talk_go_on(s, &now, &b->out);
 	if (now.ms - b->heap_ms > HEAP_MS)
 		fields_clear(&b->heap);
 	b->heap_ms = now.ms;
-	if (s->is_typed && s->want != WANT_DEVICE)
+	if (s->want != WANT_DEVICE)
 		fields_set(&b->heap, s->form.query, s->form.typed, &f);
 }
 
@@ -364,7 +362,7 @@ static void ask_about_first(struct scan *b)
 	struct talk *s = &b->group;
 	struct fault ignored;                  /* an event without an identifier is refused later */
 	talk_clear(s);
-	*s = (struct talk){ .form = *b->all.device, .is_typed = true };
+	*s = (struct talk){ .form = *b->all.device };
 	s->form.known.ident = (struct fields){ 0 };
 	s->form.given = s->form.event = (struct fields){ 0 };
 	/* No answer for all devices can name a disk of the first one. */
@@ -382,6 +380,11 @@ static void open_all(struct scan *b)
 	char *list[LOOKUP_LIST_MAX];
 	struct fault f;
 	unsigned count = 0;
+	if (b->talk.pending_count) {
+		form_append_line(&b->out, _("These events are not recorded yet. Press Enter to record "
+					    "them, or type < to drop the last one."));
+		return;
+	}
 	for (; count < b->heap.count && count < LOOKUP_LIST_MAX; count++)
 		list[count] = b->heap.at[count].value;
 	if (count < 2) {
@@ -541,7 +544,7 @@ static bool is_mixed(struct scan *b, const char *line)
 	struct fields said = { 0 };
 	struct form_step step;
 	struct fault ignored;
-	if (!s->is_typed || s->want == WANT_DEVICE || talk_command(line) != COMMAND_NONE)
+	if (s->want == WANT_DEVICE || talk_command(line) != COMMAND_NONE)
 		return false;
 	const bool is_answer = s->want == WANT_FIELD
 			       && form_step_of(s->form.kind->name, s->step, &step);
@@ -594,11 +597,13 @@ static enum talk_act take_line(struct scan *b, const char *text, size_t size)
 		return TALK_ASK;
 	/* a device may be scanned where a text is asked for; a sticker may be that of a device, and
 	 * a SIRET has digits alone */
-	const bool is_known = s->is_typed && s->want == WANT_FIELD && strlen(line) <= TEXT_MAX
+	const bool is_known = s->want == WANT_FIELD && strlen(line) <= TEXT_MAX
 			      && strpbrk(line, "0123456789") && line[strspn(line, "0123456789")]
 			      && !talk_tag_in(s, line) && action_names_device(b->c->home, line);
 	if (b->all.count)
 		return line_all(b, line, is_known, &now);
+	if (is_given(b) && talk_command(line) != COMMAND_UNDO)
+		action_set_recipient(last_event(s), b->person);
 	const bool is_open = s->want != WANT_DEVICE;
 	const enum talk_act act = talk_enter(s, line, is_known, &now, &b->out);
 	/* who leaves a device without another one has scanned the wrong one */
@@ -612,7 +617,7 @@ static enum talk_act take_line(struct scan *b, const char *text, size_t size)
 /* Asks about what an older version noted and did not record. */
 static void open_kept(struct scan *b)
 {
-	if (b->talk.is_typed)
+	if (!b->talk.is_piped)
 		b->talk.pending_count = scan_kept_read(KEPT_BY_SCAN, b->c->home, b->talk.pending,
 						       b->kept);
 	if (!*b->kept)
@@ -637,7 +642,7 @@ static void settle_kept(struct scan *b)
 /* If input ends in the middle of an event, trac must not report success. */
 static int check_end(const struct scan *b, struct fault *f)
 {
-	const bool is_asked = b->talk.want == WANT_RECORD && !*b->kept;
+	const bool is_asked = b->talk.want == WANT_RECORD && !*b->kept && !b->talk.is_piped;
 	if (b->talk.want != WANT_FIELD && b->talk.want != WANT_MORE && !is_asked)
 		return 0;
 	return fault_set(f, FAULT_USAGE, "the input ended in the middle of an event for device %s, "
@@ -705,13 +710,13 @@ static int talk(struct scan *b, struct fault *f)
 		int got;
 		do
 			got = lines_next(&l, &text, &size, f);
-		while (got > 0 && !size && b->talk.is_typed
+		while (got > 0 && !size && !b->talk.is_piped
 		       && clock_steady_ms() - asked_ms < SCANNER_MS);
 		if (got <= 0) {
 			rc = got < 0 ? -1 : check_end(b, f);
 			break;
 		}
-		if (!isatty(STDIN_FILENO))
+		if (b->talk.is_piped)
 			write_format(&b->out, "\n");   /* the Enter that a terminal echoes */
 		act = run_line(b, text, size);
 	}
@@ -733,7 +738,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	b->talk.form.french = c->french;
 	b->talk.form.member = b->batch.member;
 	b->talk.form.always = &b->always;
-	b->talk.is_typed = isatty(STDIN_FILENO);
+	b->talk.is_piped = !isatty(STDIN_FILENO);
 	for (unsigned i = 0; rc == 0 && i < sizeof always / sizeof *always; i++) {
 		if (given(a, always[i]))
 			rc = fields_add(&b->always, always[i], given(a, always[i]), f);
@@ -749,7 +754,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		open_kept(b);
 		rc = talk(b, f);
 	}
-	if (rc == 0 && b->talk.pending_count && !b->talk.is_typed)
+	if (rc == 0 && b->talk.pending_count && b->talk.is_piped)
 		rc = fault_set(f, FAULT_USAGE, "the input ended, and the pending events (%u) were "
 					       "not recorded. End the input with an empty line to "
 					       "record them", b->talk.pending_count);

@@ -20,7 +20,6 @@
 void talk_start(struct talk *s)
 {
 	struct fault ignored;                  /* then it is asked for */
-	s->form.is_script = !s->is_typed;
 	form_start(&s->form);
 	if (*s->form.department)
 		fields_set(&s->last, "made_available.department", s->form.department, &ignored);
@@ -100,7 +99,7 @@ enum talk_act talk_identifier(struct talk *s, const char *typed, struct buffer *
 	s->named = NULL;
 	if (!form_identify(&s->form, typed, out))
 		return TALK_ASK;
-	if (s->pending_count < TALK_PENDING_MAX)
+	if (s->pending_count + 1 < TALK_PENDING_MAX) /* A change of disks has two events. */
 		return TALK_LOOKUP;
 	form_append_line(out, _("Too many events are pending. Press Enter to record them."));
 	return TALK_ASK;
@@ -111,10 +110,10 @@ static int take_owner(struct talk *s, const char *line, bool skip, struct fault 
 {
 	const char *by = talk_recall(s, s->form.owner);
 	const bool is_same = talk_command(line) == COMMAND_SAME;
-	if (is_same && !by && s->is_typed)
+	if (is_same && !by)
 		return fault_set(f, FAULT_INPUT, "There is no previous answer to repeat.");
-	if (is_same || (!*line && !s->is_typed))
-		line = by ? by : "";
+	if (is_same)
+		line = by;
 	else if (*line && !skip && !(line = form_read_owner(&s->form, line, f)))
 		return -1;
 	if (*line && !skip) {
@@ -243,7 +242,7 @@ static void name_disk(struct talk *s, const char *line)
 
 bool talk_ask_thing(struct talk *s, const struct kind *k)
 {
-	if (!s->is_typed || !form_may_be_disk(&s->form, k))
+	if (!form_may_be_disk(&s->form, k))
 		return false;
 	/* which says that it is one */
 	if (k && k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED) {
@@ -341,9 +340,6 @@ static void begin_new(struct talk *s, struct buffer *out)
 	form_append_line(out, _("New here. This workshop does not know this device. (Type < if you "
 			     "scanned the wrong code.)"));
 	say_alike(s, out);
-	/* A script expects no question about a label, and writes serial= before such a number. */
-	if (!s->is_typed && fields_value(&s->form.known.ident, "label"))
-		s->form.owner = NULL;
 	if (!s->form.owner) {
 		talk_kind_propose(s);
 		return;
@@ -355,10 +351,6 @@ static void begin_new(struct talk *s, struct buffer *out)
 void talk_looked(struct talk *s, struct form_known *known, struct buffer *out)
 {
 	write_format(out, "%s", known->summary);
-	if (known->is_loose && !s->is_typed) {         /* a pipe has no questions about disks */
-		known->is_loose = false;
-		known->summary[0] = '\0';
-	}
 	if (!form_take_known(&s->form, known, out)) {
 		talk_drop_device(s);
 		return;
@@ -395,8 +387,7 @@ static bool take_named(struct talk *s, const char *line, struct buffer *out)
 		form_append_fault(&f, out);
 		return true;
 	}
-	if (s->is_typed)                                /* a program says what it means */
-		name_tag(name, equals + 1);
+	name_tag(name, equals + 1);
 	const char *value = equals + 1, *own = value_own_field(name);
 	const bool by_people = own && form_field(s->form.kind, own);
 	if (by_people)                                  /* price=15 */
@@ -411,7 +402,7 @@ static bool take_named(struct talk *s, const char *line, struct buffer *out)
 	}
 	if (rc < 0 || form_set(&s->form, name, value, &f) < 0)
 		form_append_fault(&f, out);
-	else if (s->is_typed && d)                      /* "Noted:" tells only what was asked */
+	else if (d) /* "Noted:" tells only what was asked */
 		write_format(out, "%s%s%s\n", field_label(name, s->form.french), _(": "), safe(value));
 	return true;
 }
@@ -477,7 +468,7 @@ static void line_field(struct talk *s, const char *line, bool skip, const struct
 		form_append_fault(&f, out);
 		return;
 	}
-	if (s->is_typed && !strcmp(step.field, "donor") && s->form.event.count == before)
+	if (!strcmp(step.field, "donor") && s->form.event.count == before)
 		form_append_line(out, _("Note: without the SIRET of its donor, this device cannot "
 				     "appear on the donor's certificate."));
 	s->answer[s->answers++] = (struct talk_answer){ s->step++, before };
@@ -501,7 +492,7 @@ const struct kind *talk_kind_typed(const struct talk *s, const char *line)
 static void line_kind(struct talk *s, const char *line, enum talk_command command,
 		      const struct form_now *now, struct buffer *out)
 {
-	const struct kind *k = *line ? talk_kind_typed(s, line) : s->is_typed ? NULL : s->form.kind;
+	const struct kind *k = talk_kind_typed(s, line);
 	if (command == COMMAND_MORE)
 		talk_say_kinds(true, s->form.french, out);
 	else if (command == COMMAND_SAME)
@@ -522,7 +513,7 @@ static void line_kind(struct talk *s, const char *line, enum talk_command comman
 static enum talk_act line_device(struct talk *s, const char *line, enum talk_command command,
 				 struct buffer *out)
 {
-	const struct kind *k = s->is_typed && *line ? talk_kind_named(line) : NULL;
+	const struct kind *k = *line ? talk_kind_named(line) : NULL;
 	char device[TEXT_MAX + 1];
 	if (command == COMMAND_SEND || !*line)
 		return s->pending_count ? TALK_SEND : TALK_ASK;
@@ -534,7 +525,6 @@ static enum talk_act line_device(struct talk *s, const char *line, enum talk_com
 		fields_clear(last);
 		talk_habit_drop(s);
 		s->at_hand[0] = '\0';
-		memset(s->recent, 0, sizeof s->recent);   /* it may be entered again at once */
 		return TALK_ASK;
 	}
 	if (command == COMMAND_QUIT) {
@@ -549,7 +539,7 @@ static enum talk_act line_device(struct talk *s, const char *line, enum talk_com
 		form_append_line(out, _("First scan a device."));
 		return TALK_ASK;
 	}
-	if (!k && s->is_typed && form_ask_kind(line, s->form.french, out))
+	if (!k && form_ask_kind(line, s->form.french, out))
 		return TALK_ASK;
 	if (!k)
 		return talk_identifier(s, line, out);
@@ -579,18 +569,25 @@ static void line_commune(struct talk *s, const char *line, struct buffer *out)
 	talk_start(s);
 }
 
+/* Leaves the question whether to record. */
+static void close_event(struct talk *s, struct buffer *out)
+{
+	if (s->form.known.ident.count)
+		talk_finished(s, out);
+	else
+		talk_drop_device(s);
+}
+
 void talk_sent(struct talk *s, unsigned count, const char *why, struct buffer *out)
 {
 	write_format(out, dngettext("trac", "recorded: %u event\n",
 				    "recorded: %u events\n", count), count);
 	count -= count && s->form.removal.count; /* It is sent first, and is not pending. */
 	assert(count <= s->pending_count);
-	if (s->is_typed && why)
+	if (why)
 		s->want = WANT_RECORD;             /* a yes tries again */
-	else if (s->form.known.ident.count)
-		talk_finished(s, out);
 	else if (s->want == WANT_RECORD)
-		talk_drop_device(s);
+		close_event(s, out);
 	for (unsigned i = 0; i < count; i++)
 		fields_clear(&s->pending[i]);
 	s->pending_count -= count;
@@ -599,8 +596,6 @@ void talk_sent(struct talk *s, unsigned count, const char *why, struct buffer *o
 	s->recorded += count;
 	if (why)
 		write_format(out, "%s\n", why);
-	if (why && !s->is_typed)
-		talk_say_pending(s, out);
 }
 
 enum talk_act talk_line(struct talk *s, const char *line, const struct form_now *now,
@@ -637,7 +632,7 @@ enum talk_act talk_line(struct talk *s, const char *line, const struct form_now 
 	return TALK_ASK;
 }
 
-/* --- lines at a terminal: a device that is next is no answer --- */
+/* --- a device that is next is no answer --- */
 
 /* In capitals or digits alone, as on labels of makers. */
 static bool is_serial_like(const char *line)
@@ -772,6 +767,17 @@ void talk_go_on(struct talk *s, const struct form_now *now, struct buffer *out)
 		talk_line(s, k->name, now, out);
 }
 
+/* Keeps the event of a pipe for later. The removal of a disk that belongs to it goes before it. */
+static void keep_pending(struct talk *s, struct buffer *out)
+{
+	if (s->form.removal.count) {
+		s->pending[s->pending_count] = s->pending[s->pending_count - 1];
+		s->pending[s->pending_count++ - 1] = s->form.removal;
+		s->form.removal = (struct fields){ 0 };
+	}
+	close_event(s, out);
+}
+
 /* Only yes records. The next device leaves it, unless it is what an older version left. */
 static enum talk_act line_record(struct talk *s, const char *line, const struct form_now *now,
 				 struct buffer *out)
@@ -782,10 +788,14 @@ static enum talk_act line_record(struct talk *s, const char *line, const struct 
 	struct fault ignored;
 	bool yes = false;
 	const bool is_said = value_yes("", line, &yes, &ignored) == 0;
-	if (yes)
+	if (yes || (s->is_piped && !*line))
 		return TALK_SEND;
 	if (command == COMMAND_HELP)
 		return talk_line(s, line, now, out);
+	if (s->is_piped && !is_said && command != COMMAND_UNDO) {
+		keep_pending(s, out);
+		return talk_enter(s, line, false, now, out);
+	}
 	if (command == COMMAND_QUIT && !is_open)
 		return TALK_QUIT;
 	if (command == COMMAND_UNDO && is_open) {
@@ -865,13 +875,12 @@ static enum talk_act line_void(struct talk *s, const char *line, struct buffer *
 	if (s->wrong && *line && command == COMMAND_NONE
 	    && value_yes("", line, &yes, &ignored) < 0) {
 		form_append_line(out, _("Answer yes or no."));
-	} else if (!s->wrong && s->is_typed && command == COMMAND_MORE
+	} else if (!s->wrong && command == COMMAND_MORE
 		   && s->done_count == TALK_DONE_MAX) {
 		s->older += s->done_count;
 		return TALK_RECALL;
 	} else if (s->wrong || !*line || command != COMMAND_NONE) {
 		talk_drop_device(s);
-		memset(s->recent, 0, sizeof s->recent);        /* it may be entered again at once */
 	} else if (!*end && number && number <= s->done_count) {
 		s->wrong = &s->done[number - 1];
 	} else {
@@ -914,7 +923,7 @@ enum talk_act talk_enter(struct talk *s, const char *typed, bool is_known_device
 		s->older = 0;
 		return TALK_RECALL;
 	}
-	if (s->is_typed && is_early && s->want != WANT_COMMUNE
+	if (is_early && s->want != WANT_COMMUNE
 	    && (!strcmp(line, "+") || word_is(line, "all") || word_is(line, "tous")))
 		return TALK_ALL;
 	if (s->want == WANT_COMMUNE || s->want == WANT_DEVICE)

@@ -2,9 +2,8 @@
  * Recording at the workbench as a dialogue in lines, for a keyboard or a barcode
  * scanner that ends its input with Enter. The dialogue asks for the identifier, the
  * kind of event and the few fields that the kind needs, each with a default.
- * Lines of a program leave finished events pending: they can be undone, and an empty
- * line sends them all. A person at a terminal is asked about each, and only that answer
- * records it, at once.
+ * It then asks whether to record the event. A pipe may go on without an answer: its events
+ * stay pending, where they can be undone, and an empty line records them all.
  *
  * All of it is pure: it takes a line and the time and returns text and an action. scan.c reads the
  * lines, looks devices up and sends the events. The questions, their checks and the event itself
@@ -23,8 +22,6 @@
 #include "cli/scan/talk_known.h"
 #include "cli/terminal/talk_command.h"
 
-/* The same event for the same device within this time is taken for a double scan. */
-#define TALK_REPEAT_MS 10000
 /* Number of kinds listed by default. */
 #define TALK_KINDS_SHOWN 9
 
@@ -42,8 +39,8 @@ enum talk_act {
 enum talk_want {
 	WANT_COMMUNE, WANT_DEVICE, WANT_OWNER, WANT_KIND, WANT_FIELD, WANT_MORE,
 	WANT_ALIKE, WANT_VOID,             /* only by talk_enter() */
-	WANT_THING, WANT_DISK,             /* only for a person: disks by themselves */
-	WANT_RECORD,                       /* only at a terminal: what is pending, or nothing */
+	WANT_THING, WANT_DISK,             /* disks by themselves */
+	WANT_RECORD,                       /* what is pending, or nothing */
 };
 
 /* So many recorded events are offered to be taken back. */
@@ -61,9 +58,8 @@ struct talk_answer {
 
 struct talk {
 	struct form form;
-	/* The input is a terminal. A pipe must get the questions and defaults that released
-	 * versions gave it, because scripts answer by position. */
-	bool is_typed;
+	/* The input is a pipe, whose events may stay pending instead of being confirmed. */
+	bool is_piped;
 
 	enum talk_want want;
 	char at_hand[TEXT_MAX + 1];        /* the device that was worked on last; "": none */
@@ -71,7 +67,6 @@ struct talk {
 	unsigned warned;                   /* tag of a kind that was refused once */
 	unsigned step, answers;
 	bool repeats;                      /* the event before; what = may not answer was asked */
-	bool has_omitted_disk; /* A pipe has left the serial number of the only disk empty. */
 	struct talk_answer answer[64];
 
 	enum talk_want then;               /* after WANT_ALIKE */
@@ -92,8 +87,6 @@ struct talk {
 	/* owned; the same since then, from each pending event and from the current one */
 	struct fields habit[TALK_PENDING_MAX + 1];
 	const struct kind *last_kind;
-	struct { uint64_t hash; int64_t ms; } recent[16];
-	unsigned recent_at;
 };
 
 void talk_start(struct talk *s);           /* see form_start() */
@@ -107,8 +100,6 @@ void talk_looked(struct talk *s, struct form_known *known, struct buffer *out);
 /* The first count pending events are on disk. why: the reason if some were not recorded; NULL:
  * all were. */
 void talk_sent(struct talk *s, unsigned count, const char *why, struct buffer *out);
-
-/* --- lines at a terminal --- */
 
 /*
  * Handles one line as talk_line() does, but knows first what is no answer to the question that is

@@ -8,7 +8,6 @@
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "cli/scan/talk_say.h"
-#include "proto/base/hashtable.h"
 #include "proto/event/reflect.h"
 #include "proto/history/history.h"
 #include "proto/input/value.h"
@@ -57,39 +56,10 @@ void talk_habit_drop(struct talk *s)
 
 /* --- what is asked, and proposed --- */
 
-/* Released versions did not ask a pipe for these fields. */
-static bool is_for_people(const struct form_step *step)
-{
-	return !strcmp(step->field, "lot") || !strcmp(step->field, "asset_tag")
-	       || !strcmp(step->field, "date") || !strcmp(step->field, FIELD_ENCRYPTED)
-	       || (!strcmp(step->field, "part") && !strcmp(step->of, "upgraded"))
-	       || !strcmp(step->field, ANSWER_OLD_DISK);
-}
-
-/* Released versions answered an empty line with the number of the only disk, and then asked for its
- * type and size. A pipe still gets those questions, but no number is recorded. */
-static bool had_default_disk(const struct talk *s, const struct form_step *step)
-{
-	const struct form_storage *storage = &s->form.known.storage;
-	return !s->is_typed && !strcmp(step->of, "identified")
-	       && !strcmp(step->field, "medium.serial") && storage->disks == 1
-	       && !storage->disk->is_unnamed && storage->disk->place == DISK_INSIDE
-	       && storage->disk->data != DATA_DESTROYED;
-}
-
-static bool describes_unnamed_disk(const struct talk *s, const struct form_step *step)
-{
-	return s->has_omitted_disk
-	       && (!strcmp(step->field, "medium.type")
-		   || !strcmp(step->field, "medium.capacity_bytes"));
-}
-
 static bool is_due(const struct talk *s, const struct form_step *step)
 {
 	const bool is_open = form_step_applies(step, &s->form.event)
 			     && !fields_value(&s->form.event, step->field);
-	if (describes_unnamed_disk(s, step))
-		return !fields_value(&s->form.event, step->field);
 	if (!strcmp(step->field, "to_owner"))
 		return is_open && talk_asks_hand_back(s);
 	if (!strcmp(step->field, "agreement")) /* a terminal has the option --agreement */
@@ -98,18 +68,7 @@ static bool is_due(const struct talk *s, const struct form_step *step)
 		return false;
 	if (!strcmp(step->field, "part") && !strcmp(step->of, "repaired")) /* part=new gives it */
 		return is_open && form_takes_disk_out(&s->form);
-	if (!s->is_typed && !strcmp(step->field, "donor"))     /* also after "individual" */
-		return is_open;
-	if (!s->is_typed && (!strcmp(step->field, "level") || !strcmp(step->field, "before_bytes")))
-		return is_open;
-	return (s->is_typed || !is_for_people(step)) && form_is_due(&s->form, step);
-}
-
-bool talk_needs_disk(const struct talk *s, const char *field)
-{
-	if (s->is_typed)
-		return form_needs_disk(&s->form, field);
-	return form_script_needs_disk(&s->form, field);
+	return form_is_due(&s->form, step);
 }
 
 static void last_name(const struct talk *s, const char *field, char out[128])
@@ -119,9 +78,8 @@ static void last_name(const struct talk *s, const char *field, char out[128])
 		&& (s->form.known.status.type == TRAC__DEVICE_TYPE__SMARTPHONE
 		    || s->form.known.status.type == TRAC__DEVICE_TYPE__TABLET);
 	/* The size of a memory is no proposal for that of a disk. */
-	const char *component = s->is_typed && strstr(field, "_bytes")
-					? fields_value(&s->form.event, "component")
-					: NULL;
+	const char *component = strstr(field, "_bytes") ? fields_value(&s->form.event, "component")
+							: NULL;
 	snprintf(out, 128, "%s.%s%s%s", s->form.kind->name, is_apart ? "mobile_" : "",
 		 component && !strcmp(component, "disk") ? "disk_" : "", field);
 }
@@ -129,7 +87,7 @@ static void last_name(const struct talk *s, const char *field, char out[128])
 /* Whether a person is asked what kind of disk was wiped. */
 static bool is_wiped_type(const struct talk *s, const char *field)
 {
-	return s->is_typed && form_is_wipe(s->form.kind) && !strcmp(field, "medium.type");
+	return form_is_wipe(s->form.kind) && !strcmp(field, "medium.type");
 }
 
 const char *talk_last(const struct talk *s, const struct form_step *step)
@@ -151,15 +109,13 @@ const char *talk_last(const struct talk *s, const struct form_step *step)
 const char *talk_default(const struct talk *s, const struct form_step *step)
 {
 	const char *known = form_known_answer(&s->form, step), *last = talk_last(s, step);
-	if (describes_unnamed_disk(s, step))
-		return NULL;
 	if (known)
 		return known;
-	if ((s->is_typed && step->is_spoken) || is_wiped_type(s, step->field))
+	if (step->is_spoken || is_wiped_type(s, step->field))
 		return NULL;
 	if (last && *last)
 		return last;
-	return s->is_typed && step->is_chosen ? NULL : form_usual_answer(&s->form, step);
+	return step->is_chosen ? NULL : form_usual_answer(&s->form, step);
 }
 
 /* --- answers --- */
@@ -168,7 +124,7 @@ static int take_test(struct talk *s, const char *name, const char *line, bool sk
 		     struct fault *f)
 {
 	char failed[FORM_LINE_MAX + 1];
-	if (!*line && !skip && s->is_typed)
+	if (!*line && !skip)
 		return fault_set(f, FAULT_INPUT, "type the numbers of the functions that do not "
 						 "work, or 0 if everything works");
 	if (form_set_test(&s->form, skip ? "" : *line ? line : NULL, failed, f) < 0)
@@ -183,7 +139,7 @@ static int refuse_empty(const struct talk *s, const struct form_step *step, stru
 	const ProtobufCFieldDescriptor *d = form_answer_field(s->form.kind, step->field);
 	const char *last = talk_last(s, step);
 	struct buffer text;
-	if (talk_needs_disk(s, step->field))
+	if (form_needs_disk(&s->form, step->field))
 		return form_refuse_disk(&s->form, form_disk_ask(&s->form, step->field), f);
 	if (!last || !*last || !d || d->type != PROTOBUF_C_TYPE_ENUM)
 		return form_refuse_empty(&s->form, step, f);
@@ -199,38 +155,32 @@ static int refuse_empty(const struct talk *s, const struct form_step *step, stru
 int talk_take(struct talk *s, const struct form_step *step, const char *line, bool skip,
 	      struct fault *f)
 {
-	char value[FORM_LINE_MAX + 1], grams[FORM_LINE_MAX + 1], name[128];
+	char value[FORM_LINE_MAX + 1], name[128];
 	const char *by = talk_default(s, step), *last = talk_last(s, step);
 	last_name(s, step->field, name);
 	/* also when it was left out, or all worked */
 	if (talk_command(line) == COMMAND_SAME) {
-		skip = talk_needs_disk(s, step->field)
+		skip = form_needs_disk(&s->form, step->field)
 		       || (last && !*last && !s->form.known.status.broken);
 		line = last ? last : "";
 	}
 	if (!strcmp(step->field, "failed"))
 		return take_test(s, name, line, skip, f);
 	if (skip || (!*line && !by)) {
-		const bool may_skip =
-			(skip && step->may_be_unstated) || describes_unnamed_disk(s, step)
-			|| (s->is_typed ? form_is_optional(&s->form, step) : step->optional);
-		if (!may_skip || talk_needs_disk(s, step->field))
+		const bool may_skip = (skip && step->may_be_unstated)
+				      || form_is_optional(&s->form, step);
+		if (!may_skip || form_needs_disk(&s->form, step->field))
 			return refuse_empty(s, step, f);
-		s->has_omitted_disk |= !skip && had_default_disk(s, step);
 		talk_remember(s, name, "");
 		return 0;
 	}
-	if (!s->is_typed) /* Released versions read the weights of a pipe as grams. */
-		line = form_keep_grams(step->field, line, grams);
 	if (!*line)
 		snprintf(value, sizeof value, "%s", by);
 	else if (form_read(&s->form, step->field, line, value, f) < 0)
 		return -1;
 	if (form_set(&s->form, step->field, value, f) < 0)
 		return -1;
-	/* the type of a known disk is asked only of programs, whose lines answer as ever */
-	if (s->is_typed && form_disk_ask(&s->form, step->field)
-	    && form_add_disk_type(&s->form, f) < 0)
+	if (form_disk_ask(&s->form, step->field) && form_add_disk_type(&s->form, f) < 0)
 		return -1;
 	if (!strcmp(step->field, "donor_type") && last && strcmp(last, value) != 0)
 		talk_remember(s, "received.donor", "");         /* it is another one */
@@ -239,26 +189,6 @@ int talk_take(struct talk *s, const struct form_step *step, const char *line, bo
 }
 
 /* --- the end of an event --- */
-
-/* Whether the same event was made within TALK_REPEAT_MS; if not, remembers it. */
-static bool is_repeated(struct talk *s, bool is_dated, int64_t now_ms)
-{
-	const unsigned room = sizeof s->recent / sizeof *s->recent;
-	uint64_t hash = 0;
-	for (unsigned i = 0; i < s->form.event.count; i++) {
-		const struct field *at = &s->form.event.at[i];
-		if (strcmp(at->name, "id") != 0 && (is_dated || strcmp(at->name, "date") != 0))
-			hash = 31 * (31 * hash + hash_text(at->name)) + hash_text(at->value);
-	}
-	for (unsigned i = 0; i < room; i++) {
-		if (s->recent[i].hash == hash && now_ms - s->recent[i].ms < TALK_REPEAT_MS)
-			return true;
-	}
-	s->recent[s->recent_at].hash = hash;
-	s->recent[s->recent_at++ % room].ms = now_ms;
-	s->recent_at %= room;
-	return false;
-}
 
 void talk_finished(struct talk *s, struct buffer *out)
 {
@@ -278,19 +208,10 @@ void talk_finished(struct talk *s, struct buffer *out)
 void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out)
 {
 	struct fields *l = &s->form.event;
-	const bool is_dated = fields_value(l, "date");
 	struct fault f;
-	if ((s->is_typed && form_scope_tag(&s->form, &f) < 0)
-	    || form_complete(&s->form, now, &f) < 0) {
+	if (form_scope_tag(&s->form, &f) < 0 || form_complete(&s->form, now, &f) < 0) {
 		form_append_fault(&f, out);
 		s->want = WANT_MORE;
-		return;
-	}
-	if (!s->is_typed && is_repeated(s, is_dated, now->ms)) { /* a person is asked */
-		form_append_line(out, _("The same event was entered a moment ago, so it is not "
-				     "recorded twice."));
-		snprintf(s->at_hand, sizeof s->at_hand, "%s", s->form.typed);
-		talk_drop_device(s);
 		return;
 	}
 	s->last_kind = s->form.kind;
@@ -301,15 +222,7 @@ void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out)
 		talk_remember(s, "disk", "yes");
 	s->pending[s->pending_count++] = *l;
 	*l = (struct fields){ 0 };
-	if (s->is_typed) {
-		s->want = WANT_RECORD;
-		return;
-	}
-	const struct fields *event = &s->pending[s->pending_count - 1];
-	write_format(out, "%s ", _("Pending:"));
-	form_append_event(event, s->form.french, out);
-	write_format(out, "\n");
-	talk_finished(s, out);
+	s->want = WANT_RECORD;
 }
 
 /* --- the sequence of questions --- */
@@ -321,7 +234,7 @@ void talk_drop_event(struct talk *s)
 	fields_clear(&s->form.removal);
 	s->form.asked = NULL;
 	s->answers = s->step = 0;
-	s->repeats = s->has_omitted_disk = false;
+	s->repeats = false;
 }
 
 void talk_drop_device(struct talk *s)
@@ -363,8 +276,7 @@ void talk_advance(struct talk *s, const struct form_now *now, struct buffer *out
 static bool allow_kind(struct talk *s, const struct kind *k, struct buffer *out)
 {
 	s->form.kind = k;
-	/* A pipe gets the question of a test also when the type is unknown. */
-	if ((s->is_typed || !form_lacks_type(&s->form, k)) && !form_choose(&s->form, k, out)) {
+	if (!form_choose(&s->form, k, out)) {
 		s->want = WANT_KIND;
 		return false;
 	}
@@ -394,13 +306,13 @@ void talk_repeat(struct talk *s, const struct form_now *now, struct buffer *out)
 	struct form_step step;
 	struct fault f;
 	while (s->want == WANT_FIELD && form_step_of(s->form.kind->name, s->step, &step)
-	       && !talk_needs_disk(s, step.field)) {
+	       && !form_needs_disk(&s->form, step.field)) {
 		const unsigned before = s->form.event.count;
 		const bool tests = !strcmp(step.field, "failed");   /* nobody says that all works */
 		/* no two devices have the same disk or sticker: who named one before is asked */
 		last_name(s, step.field, name);
 		const char *own = form_is_single(step.field) ? talk_recall(s, name) : NULL;
-		if (s->is_typed && (!strcmp(step.field, "date") || (own && *own)))
+		if (!strcmp(step.field, "date") || (own && *own))
 			return;
 		/* what the device before had for an answer */
 		const char *last = talk_last(s, &step), *line = talk_default(s, &step);
@@ -427,10 +339,10 @@ void talk_kind_same(struct talk *s, const struct form_now *now, struct buffer *o
 		form_append_line(out, _("There is no previous answer to repeat."));
 		return;
 	}
-	const bool is_later = s->is_typed && form_lacks_type(&s->form, k);
+	const bool is_later = form_lacks_type(&s->form, k);
 	talk_kind_begin(s, k, now, out);
 	if (is_later)
 		return;
-	s->repeats = s->is_typed && s->want == WANT_FIELD;
+	s->repeats = s->want == WANT_FIELD;
 	talk_repeat(s, now, out);
 }

@@ -17,13 +17,11 @@ void talk_habit_drop(struct talk *s);
 
 /* --- answers --- */
 
-/* Returns true if the field answers a question about disks that cannot be skipped. */
-bool talk_needs_disk(const struct talk *s, const char *field);
 /* The last answer to that question, which = repeats; "": it was left out; NULL: none. What a person
  * must have seen is not repeated: that a disk is wiped or destroyed. */
 const char *talk_last(const struct talk *s, const struct form_step *step);
 /* What Enter stands for at a question; NULL: nothing. Besides what a person must have seen, that is
- * what only a person knows of each device, unless lines come from a program. */
+ * what only a person knows of each device. */
 const char *talk_default(const struct talk *s, const struct form_step *step);
 /* Adds the answer to a question to the event. After a refusal the caller removes the fields it
  * added. */

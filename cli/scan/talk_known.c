@@ -129,7 +129,7 @@ const struct kind *talk_kind_next(const struct talk *s)
 	if (form_is_elsewhere(&s->form))
 		return kind_by_tag(TRAC__EVENT__BODY_TRANSFER_RECEIVED);
 	/* a device in after-sales is repaired and tested, and goes back with its files */
-	if (s->is_typed && status_holds_user_files(&k->status))
+	if (status_holds_user_files(&k->status))
 		return kind_by_name(k->status.broken ? "repaired" : k->status.is_tested ? "made_available"
 				    : k->place.last_tag == TRAC__EVENT__BODY_RETURNED ? "repaired" : "tested");
 	after_name(k, name);
@@ -142,9 +142,9 @@ const struct kind *talk_kind_next(const struct talk *s)
 	    && k->place.last_tag == TRAC__EVENT__BODY_DATA_ERASED)
 		next = talk_kind_after(k->status.state, next->tag); /* nor tested twice for that */
 	next = kind_by_tag(needed_first(k, next->tag));
-	if (s->is_typed && form_lacks_type(&s->form, next))
+	if (form_lacks_type(&s->form, next))
 		return kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
-	if (!s->is_typed || next->tag != TRAC__EVENT__BODY_REFURBISHED_DECLARED)
+	if (next->tag != TRAC__EVENT__BODY_REFURBISHED_DECLARED)
 		return next;
 	const struct kind *first = find_lacking(s, ignored);
 	return first ? first : next;
@@ -157,8 +157,8 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 	const Trac__MadeAvailable loan = { .mode = TRAC__MODE__LOAN };
 	struct warnings w = warnings_find(&s->form.known.status, s->form.member, s->form.kind,
 					  &loan);
-	/* The dialogue has already called an unknown device new. A pipe is warned afterwards. */
-	if (s->is_typed && form_life(&s->form) && !s->form.known.is_new)
+	/* The dialogue has already called an unknown device new. */
+	if (form_life(&s->form) && !s->form.known.is_new)
 		warnings_add_misfit(&w, misfit_foresee(form_life(&s->form), s->form.member,
 						       s->form.kind));
 	for (enum warning i = 0; i < WARNING_COUNT; i++) {
@@ -191,7 +191,7 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 }
 
 /* Says what speaks against the chosen kind. Returns the kind to record first, or NULL if the choice
- * needs no confirmation. A pipe is stopped only where released versions stopped it. */
+ * needs no confirmation. */
 static const struct kind *find_first(const struct talk *s, struct buffer *out)
 {
 	const struct form_known *k = &s->form.known;
@@ -206,9 +206,9 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 							 "recorded wipe"));
 	if (is_for_use)
 		form_append_broken(&s->form, out);
-	if (first && s->is_typed)
+	if (first)
 		return first;
-	first = declares && s->is_typed ? find_lacking(s, why) : NULL;
+	first = declares ? find_lacking(s, why) : NULL;
 	if (*why && !first)
 		return NULL;
 	if (data_is_left(k->status.data) && !k->storage.is_wipe_void_by_unsent
@@ -219,7 +219,7 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 	if (!k->status.is_tested)
 		form_append_line(out, _("CAREFUL: no test is recorded since the device's arrival or "
 				     "its last repair."));
-	if (k->status.broken || (s->is_typed && !k->status.is_tested))
+	if (k->status.broken || !k->status.is_tested)
 		return kind_by_name(k->status.broken ? "repaired" : "tested");
 	if (first)
 		write_format(out, _("CAREFUL: %s.\n"), why);
@@ -228,7 +228,7 @@ static const struct kind *find_first(const struct talk *s, struct buffer *out)
 
 bool talk_asks_hand_back(const struct talk *s)
 {
-	return s->is_typed && s->form.known.status.in_repair
+	return s->form.known.status.in_repair
 	       && s->form.kind->tag == TRAC__EVENT__BODY_MADE_AVAILABLE;
 }
 

@@ -5,7 +5,7 @@
 #include "cli/core/forms/forms.h"
 
 struct talk;
-/* True if a person at a terminal is asked whether the device goes back to its user. */
+/* True if the user is asked whether the device goes back to its user. */
 bool talk_asks_hand_back(const struct talk *s);
 
 /* --- what comes next --- */
@@ -21,7 +21,7 @@ const struct kind *talk_kind_next(const struct talk *s);
 /* s->form.kind came next: a habit for the devices after this one, unless it ends a life. */
 void talk_kind_remember(struct talk *s);
 /* Says what speaks against the kind. true: that is grave, another kind is proposed, and the same
- * must be chosen again. Lines of a program are held up only by what is known to be wrong. */
+ * must be chosen again. */
 bool talk_kind_warn(struct talk *s, struct buffer *out);
 
 #endif

@@ -66,20 +66,15 @@ static void say_question(const char *ask, const char *by, struct buffer *out)
 
 static void prompt_kind(const struct talk *s, struct buffer *out)
 {
-	const struct kind *last = s->is_typed ? s->last_kind : NULL;
-	if (s->is_typed)
-		talk_say_next(s, s->form.kind, out);
+	const struct kind *last = s->last_kind;
+	talk_say_next(s, s->form.kind, out);
 	talk_say_kinds(false, s->form.french, out);
 	/* the habit of one event after the other: = saves its questions */
 	if (last)
 		write_format(out, _("What happened? (type \"=\" to repeat \"%s\"): "),
 			     s->form.french ? last->label_fr : last->label);
 	else
-		say_question(_("What happened?"),
-			     s->is_typed      ? NULL
-			     : s->form.french ? s->form.kind->label_fr
-					      : s->form.kind->label,
-			     out);
+		say_question(_("What happened?"), NULL, out);
 }
 
 void talk_write_choices(const struct form *form, const struct form_step *step, struct buffer *out)
@@ -134,8 +129,7 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 		form_append_value(d, by, s->form.french, &text);
 	else if (by)
 		write_format(&text, "%s", by);
-	const bool is_free = (s->is_typed ? form_is_optional(&s->form, &step) : step.optional)
-		&& !(tests && s->form.known.status.broken);
+	const bool is_free = form_is_optional(&s->form, &step);
 	if (!strcmp(step.field, "asset_tag")) {
 		say_question(ask, _("none"), out);
 	} else if (!strcmp(step.field, "date") && by) {
@@ -144,14 +138,13 @@ static void prompt_field(const struct talk *s, struct buffer *out)
 		write_format(out, _("  Recorded here on %s: %s.\n"), s->form.known.place.early_day,
 			     s->form.french ? k->label_fr : k->label);
 		say_question(ask, s->form.known.place.early_day, out);
-	} else if (tests && s->is_typed) {
+	} else if (tests) {
 		write_format(out, _("%s (0: everything works): "), ask);
-	} else if (s->is_typed && !by && is_free && last && *last && !is_word) {
+	} else if (!by && is_free && last && *last && !is_word) {
 		write_format(out, _("%s (Enter: skip; \"=\": repeat %s): "), ask, safe(last));
 	} else {
-		say_question(ask, by ? text_end(&text) : !is_free ? NULL
-			     : tests ? _("everything works")
-			     : _("skip"), out);
+		const char *skip = is_free ? _("skip") : NULL;
+		say_question(ask, by ? text_end(&text) : skip, out);
 	}
 	buffer_clear(&text);
 }
@@ -178,11 +171,11 @@ void talk_prompt(const struct talk *s, struct buffer *out)
 		break;
 	case WANT_OWNER:                       /* another maker makes another device */
 		by = talk_recall(s, s->form.owner);
-		if (s->is_typed && by)         /* Enter claims none */
+		if (by)         /* Enter claims none */
 			write_format(out, _("%s (Enter: not known; type = to repeat %s): "),
 					  _(form_owner_ask(&s->form)), safe(by));
 		else
-			say_question(_(form_owner_ask(&s->form)), by ? by : _("not known"), out);
+			say_question(_(form_owner_ask(&s->form)), _("not known"), out);
 		break;
 	case WANT_KIND:
 		prompt_kind(s, out);
@@ -246,21 +239,21 @@ static const struct {
 void talk_say_help(const struct talk *s, struct buffer *out)
 {
 	struct form_step q;
-	if (s->is_typed && s->want == WANT_KIND) {
+	if (s->want == WANT_KIND) {
 		for (unsigned i = 0; i < sizeof meaning / sizeof *meaning; i++) {
 			const struct kind *k = kind_by_name(meaning[i].kind);
 			write_format(out, "  %u. %s%s%s\n", i + 1, s->form.french ? k->label_fr : k->label,
 				     _(": "), _(meaning[i].means));
 		}
 		form_append_line(out, _("Type 0 for more choices, or < to record nothing."));
-	} else if (s->is_typed && s->want == WANT_FIELD
+	} else if (s->want == WANT_FIELD
 		   && form_step_of(s->form.kind->name, s->step, &q)) {
 		if (q.help)
 			write_format(out, "%s ", _(q.help));
 		form_append_line(out, !strcmp(q.field, "failed")
 			      ? _("Type the numbers of the functions that do not work, or 0 for "
 				  "none.")
-			      : q.optional && !talk_needs_disk(s, q.field)
+			      : q.optional && !form_needs_disk(&s->form, q.field)
 				? _("Type - to skip this question.")
 			      : talk_default(s, &q) ? _("Press Enter to accept the default.")
 			      : _("This question needs an answer."));
@@ -283,7 +276,7 @@ void talk_say_help(const struct talk *s, struct buffer *out)
 			"and\n"
 			"kinds of event such as TRAC-RECEIVED. To print such a bar code, run\n"
 			"trac label --as-is TRAC-UNDO.\n"
-			"When the input is a pipe, no confirmation is asked. Send an empty line "
+			"When the input is a pipe, no confirmation is needed. Send an empty line "
 			"to\n"
 			"record the pending events, or the word \"list\" to show them."));
 	}

@@ -150,8 +150,7 @@ static void send_it(struct admission *self, struct asked *a, struct span note)
 	relay_send(self->replication, route[a->tries % routes], &g);
 	if (++a->tries == SOON_TRIES && !a->why.code)
 		waits_text(self, a,
-			   FAULT_WORDS("the authority does not answer. Its tracd is stopped, "
-				       "or is an older version"));
+			   FAULT_WORDS("the authority does not answer. Its tracd may be stopped"));
 }
 
 static void forwarding_ask(struct admission *self, struct asked *a)

@@ -39,8 +39,7 @@ struct readers {
 /* A transfer from another member. A slot that is no longer used remembers where to resume. */
 struct fetch {
 	bool used;
-	bool has_answered;     /* the owner has answered a probe */
-	bool has_fixed_pieces; /* the owner ignores the requested size */
+	bool has_answered; /* the owner has answered a probe */
 	struct hash name;
 	char member[MEMBER_NAME_MAX + 1];
 	/* A request carries nonce + round. The round rises with each request for a piece and each

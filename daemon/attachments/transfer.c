@@ -139,7 +139,6 @@ static void give_up(struct attachments *self, struct fetch *f)
 			     (unsigned long long)f->next, (unsigned long long)f->size);
 }
 
-/* Requests size bytes. Owners up to version 1.2.0 ignore the size, and send LETTER_PIECE_MAX. */
 static void send_request(struct attachments *self, const struct fetch *f, uint32_t link,
 			 uint64_t offset, uint64_t size)
 {
@@ -178,9 +177,9 @@ static void search_route(struct attachments *self, struct fetch *f)
 /* The first piece on a route is requested alone: it shows the size of the file and of a piece. */
 static void request_pieces(struct attachments *self, struct fetch *f)
 {
-	const unsigned pieces = f->has_fixed_pieces ? PIECES_IN_FLIGHT / 2 : PIECES_IN_FLIGHT;
-	const uint64_t end = f->next == f->route_offset ? f->next + 1
-							: MIN(f->size, f->next + pieces * f->piece);
+	const uint64_t end = f->next == f->route_offset
+				     ? f->next + 1
+				     : MIN(f->size, f->next + PIECES_IN_FLIGHT * f->piece);
 	for (f->asked = MAX(f->asked, f->next); f->asked < end; f->asked += f->piece) {
 		f->round++;
 		send_request(self, f, f->link, f->asked, f->piece);
@@ -273,7 +272,7 @@ static uint64_t choose_piece(const struct fetch *f, int64_t now_ms)
 {
 	const uint64_t spent_ms = (uint64_t)(now_ms - f->route_ms) + 1;
 	const uint64_t size = (f->next - f->route_offset) * PIECE_MS / spent_ms;
-	return f->has_fixed_pieces ? LETTER_PIECE_MAX : MIN(MAX(size, PIECE_MIN), LETTER_PIECE_MAX);
+	return MIN(MAX(size, PIECE_MIN), LETTER_PIECE_MAX);
 }
 
 /* A late piece from an earlier route is as good as any other. */
@@ -288,8 +287,6 @@ static void take_part(struct attachments *self, const struct gossip *g)
 		return;
 	}
 	const uint64_t size = g->letter.body.size - SEAL_BYTES;
-	if (f->next == f->route_offset)
-		f->has_fixed_pieces = size > f->piece;
 	f->size = g->letter.total;
 	f->next += size;
 	f->longest_wait_ms = MAX(f->longest_wait_ms, now_ms - f->progress_ms);

@@ -36,9 +36,9 @@ static const char *const text[] = {
 			"authority for the reason",
 	[WHY_LINKED] = "an outgoing connection is not needed: the peer has already connected to "
 		       "this node",
-	[WHY_SLOW] = "the peer closed the connection during a slow handshake. It may need an "
-		     "update: an older tracd waits only 3 s. If the peer is up to date, its "
-		     "address or key may have changed. Ask its administrator for both",
+	[WHY_SLOW] = "the peer closed the connection during a slow handshake. The line "
+		     "may be too slow, or the peer's address or key may have changed. Ask its "
+		     "administrator for both",
 	[WHY_NO_LOCAL_NAME] = "no machine of the local network answers to this .local name. Check "
 			      "that the machine is on, that it runs avahi-daemon and that no "
 			      "firewall blocks multicast DNS, or use its IP address",

@@ -29,6 +29,7 @@
 #include "store/log/entries.h"
 #include "store/private/people.h"
 #include "store/private/texts.h"
+#include "store/upgrade/home.h"
 #include "store/upkeep/aside.h"
 
 bool ledger_is_standalone(const struct ledger *self)
@@ -139,21 +140,6 @@ bool ledger_has_identifier(struct ledger *self, struct txn *t, const char *value
 	       || index_find(self->index, t, KEY_ANNOUNCED, value, strlen(value), &at, 1);
 }
 
-/* Leaves a reminder to run trac reassess if an older version has folded the store. Call it before
- * the store is folded again. */
-static void note_upgrade(struct ledger *self)
-{
-	char path[sizeof self->settings->home + 32];
-	struct fault ignored;
-	struct txn *t = txn_begin(self->store, false, &ignored);
-	const bool is_due = t && figures_were_lenient(t, self->own.number);
-	txn_abort(t);
-	snprintf(path, sizeof path, "%s/" REASSESS_DUE, self->settings->home);
-	const int fd = is_due ? open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0640) : -1;
-	if (fd >= 0)
-		close(fd);
-}
-
 static void check_disk(void *ledger)
 {
 	disk_check_space(ledger);
@@ -202,8 +188,8 @@ struct ledger *ledger_open(struct runtime *runtime, struct keys *keys, struct fa
 
 int ledger_start(struct ledger *self, struct fault *f)
 {
-	note_upgrade(self);
-	if (ledger_open_derived(self, f) < 0 || writer_create(self, f) < 0
+	if (upgrade_home(self->settings->home, self->store, self->own.number, f) < 0
+	    || ledger_open_derived(self, f) < 0 || writer_create(self, f) < 0
 	    || derive_create(self, f) < 0 || worker_create(self, f) < 0)
 		return -1;
 	/* On a full disk, the first event tries this again. */

@@ -30,7 +30,7 @@
 #define REFUSED_LEAST_MS 1000
 #define REFUSED_MOST_MS 30000    /* 400 such nodes cause 14 handshakes a second: 0.4 % of a hub */
 #define TRY_MS (CONNECT_MS + HANDSHAKE_MS + 5000)    /* the timeouts of libzmq expire first */
-#define SLOW_MS 2500             /* nodes of the first release close the connection after 3 s */
+#define SLOW_MS 2500             /* a node refuses a wrong key sooner than this */
 #define STEADY_MS 10000          /* a link that lasted for this time resets the backoff */
 #define FALLBACK_KEY_MS 20000    /* a link with such a key only has to carry the member log */
 

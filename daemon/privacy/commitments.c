@@ -26,7 +26,6 @@
 #include "proto/tree/tree.h"
 #include "proto/wire/unpack.h"
 #include "store/files/folder.h"
-#include "store/private/copies.h"
 
 #define FOLDER "private"
 /* A key on disk: the id of its event, then the key. Records are only appended. Rewriting the file
@@ -491,7 +490,7 @@ static int let_go(struct privacy *self, const uint8_t token[TOKEN_SIZE], struct 
 	if (privatedb_commit(self->privatedb, rc, f) < 0)
 		return -1;
 	replay_reconcile(self);
-	return count > 0 ? copies_remove_before(self->settings->home, f) : 0;
+	return 0;
 }
 
 void privacy_answer_forget(struct privacy *self, const Trac__Request *request, struct buffer *b)

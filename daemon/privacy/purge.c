@@ -18,7 +18,6 @@
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
 #include "store/log/emptied.h"
-#include "store/private/copies.h"
 #include "store/private/facts.h"
 
 /* A disk copies it within a second or two. */
@@ -103,10 +102,7 @@ static void renew(struct privacy *self)
 	/* a large store takes longer than systemd waits for a sign of life */
 	ledger_pause(self->ledger);
 	notify_systemd("WATCHDOG_USEC=" COPY_US);
-	/* the backup of the migration has a copy of the store, with the same names */
-	const int rc = copies_remove_before(self->settings->home, &f) < 0
-			       ? -1
-			       : store_renew(self->store, &f);
+	const int rc = store_renew(self->store, &f);
 	notify_systemd("WATCHDOG_USEC=30000000");
 	if (rc < 0 && store_is_dead(self->store)) {
 		runtime_fail(self->runtime, &f);

@@ -10,7 +10,6 @@
 #include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"
-#include "store/private/copies.h"
 #include "store/private/wal.h"
 
 struct asked {
@@ -158,8 +157,6 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 	if (rc == 0 && a->request->forget && a->request->name)
 		rc = erase_name(a->privacy, a->txn, a->request->name, f);
 	rc = privatedb_commit(a->privacy->privatedb, rc, f);
-	if (rc == 0 && a->request->forget && body.n_event > 0)
-		rc = copies_remove_before(a->privacy->settings->home, f);
 	/* trac erase has more to delete, and checks this at its end. */
 	if (rc == 0 && a->request->forget && !a->request->name)
 		rc = wal_purge_deleted(privatedb_read(a->privacy->privatedb, f), WAL_WAIT_MS, f);

@@ -17,7 +17,6 @@
 #include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"
-#include "store/private/copies.h"
 #include "store/private/households.h"
 #include "store/private/mentions.h"
 #include "store/private/removals.h"
@@ -219,7 +218,7 @@ static int repeat_in_database(struct privacy *self, struct replay *r, struct fau
 	if (privatedb_commit(self->privatedb, rc < 0 ? -1 : removals_settle(db, f), f) < 0)
 		return -1;
 	log_line(LOG_NOTE, "repeated %u removals that a backup had undone", r->due->count);
-	return copies_remove_before(self->settings->home, f);
+	return 0;
 }
 
 static bool is_removed_text(void *replay, const char *alias)

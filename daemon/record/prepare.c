@@ -417,7 +417,7 @@ int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsig
 	const bool meets_request = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
 				   && e->made_available->need;
 	/* first, as the list has what was typed */
-	const int household = recipients_extract(self->privatedb, reader, e, f);
+	const int household = recipients_extract(self->privatedb, e, f);
 	*changed = household > 0 || unscoped;
 	if (household < 0
 	    || privatedb_encode_texts(self->privatedb, reader, e, no_names, changed, f) < 0)

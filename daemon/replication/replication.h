@@ -197,11 +197,9 @@ bool replication_ask(struct replication *self, const Trac__Request *request, uns
 		     asker_done *done, void *ctx);
 
 struct hub_question {
-	/* Hubs below LEVEL_COMPACT get this request. NULL: the answer is too large for them. */
 	const Trac__Request *request;
-	/* Other hubs get these if they are not NULL. A hub gets `outline` if another hub has been
-	 * asked for the whole answer. */
-	const Trac__Request *compact, *outline;
+	/* Unless it is NULL, a hub gets this if another hub has been asked for the whole answer. */
+	const Trac__Request *outline;
 	unsigned hubs;
 	unsigned turn;  /* The same number selects the same hubs. */
 	bool is_urgent; /* Somebody is waiting to record, so a silent hub is given up early. */

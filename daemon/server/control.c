@@ -17,6 +17,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/server/internal.h"
+#include "proto/wire/refusals.h"
 #include "proto/wire/unpack.h"
 #include "store/files/folder.h"
 #include "store/private/texts.h"
@@ -221,12 +222,22 @@ static void on_resume(void *ctx)
 		answer_request(c);
 }
 
+/* Any version of trac can find out which version runs, and can stop it. */
+static int check_version(const Trac__Request *q, struct fault *f)
+{
+	if (q->body_case == TRAC__REQUEST__BODY_STATUS || q->body_case == TRAC__REQUEST__BODY_STOP
+	    || (q->version && !strcmp(q->version, TRAC_VERSION)))
+		return 0;
+	return fault_set(f, FAULT_PROTOCOL, refusal_other_version,
+			 q->version ? q->version : "1.6.0 or older");
+}
+
 static void on_message(void *ctx, struct span bytes)
 {
 	struct client *c = ctx;
 	struct fault f = { 0 };
 	c->request = unpack(&trac__request__descriptor, bytes, UNPACK_STRICT, &f);
-	if (!c->request) {
+	if (!c->request || check_version(c->request, &f) < 0) {
 		reply_refusal(&f, &c->call.reply);
 		send_reply(c, &c->call.reply);
 		return;

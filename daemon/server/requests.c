@@ -229,9 +229,7 @@ bool request_is_open_to(unsigned flags, const struct member *asker)
 static void refuse_unknown(struct buffer *b)
 {
 	struct fault f;
-	fault_set(&f, FAULT_PROTOCOL,
-		  "this tracd (%s) does not know the request. If trac was updated, restart tracd",
-		  TRAC_VERSION);
+	fault_set(&f, FAULT_PROTOCOL, "this tracd (%s) does not know the request", TRAC_VERSION);
 	reply_refusal(&f, b);
 }
 

@@ -140,7 +140,6 @@
  * size of a bundle, and comes in pieces of at most half a frame. */
 #define ASK_BYTES_MAX (128 * 1024)
 #define ANSWER_BYTES_MAX BUNDLE_WIDE_BYTES_MAX
-#define ANSWER_BYTES_MAX_V1_2 BUNDLE_BYTES_MAX /* Versions up to 1.2.0 send and accept no more. */
 #define ANSWER_PIECE_MAX (128 * 1024)
 /* Entries that a hub shows at once: it hashes them in some milliseconds, while others wait. */
 #define SHOW_KEY_SIZE 32

@@ -173,18 +173,12 @@ bool medium_cites_entry(const Trac__Medium *m)
 	return m && (m->original || m->has_entry);
 }
 
-void wwn_write_placeholder(const char *prefix, uint64_t seed, char out[TEXT_MAX + 1])
+void wwn_write_other_disk(uint64_t seed, char out[TEXT_MAX + 1])
 {
 	const uint64_t hash = hash_number(seed);
 	/* The letters keep the filter for names from taking the digits for a telephone number. */
-	snprintf(out, TEXT_MAX + 1, "%s%05uX%05uX%05u", prefix, (uint16_t)hash,
+	snprintf(out, TEXT_MAX + 1, WWN_OTHER_DISK "%05uX%05uX%05u", (uint16_t)hash,
 		 (uint16_t)(hash >> 16), (uint16_t)(hash >> 32));
-}
-
-const char *event_placeholder(const Trac__Event *e)
-{
-	const Trac__Medium *m = event_medium(e);
-	return m && !medium_wwn(m) ? m->wwn : NULL;
 }
 
 static bool has_wwn_prefix(const Trac__Medium *m, const char *prefix)

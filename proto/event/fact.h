@@ -49,16 +49,12 @@ bool event_fills_empty_device(const Trac__Event *e);
 /* Returns the type of device that an event states, or 0. */
 Trac__DeviceType event_device_type(const Trac__Event *e);
 
-/* Versions before 1.5.0 ignore citations. A removed disk without a number therefore gets a WWN with
- * this prefix, so that they do not mistake it for the disk that is in the device. */
+/* Releases up to 1.6.0 gave a removed disk without a number a WWN with this prefix. */
 #define WWN_PLACEHOLDER "NO-SN-"
-/* A removal with this prefix states that its disk is none of those recorded so far. Version 1.5.0
- * reads the placeholder as a number, and therefore also counts a further disk. */
+/* A removal with this prefix states that its disk is none of those recorded so far. */
 #define WWN_OTHER_DISK "OTHER-"
-/* Writes a placeholder with one of these prefixes. Equal seeds give equal placeholders. */
-void wwn_write_placeholder(const char *prefix, uint64_t seed, char out[TEXT_MAX + 1]);
-/* Returns the placeholder in a wipe, a destruction or a removal, or NULL. */
-const char *event_placeholder(const Trac__Event *e);
+/* Writes a WWN with that prefix. Equal seeds give equal results. */
+void wwn_write_other_disk(uint64_t seed, char out[TEXT_MAX + 1]);
 
 /* These functions accept NULL. medium_wwn() returns NULL for both kinds of placeholder. */
 bool medium_cites_entry(const Trac__Medium *m);

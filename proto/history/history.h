@@ -348,6 +348,8 @@ const ProtobufCBinaryData *input_report(const struct life_input *at);
 /* Compare like strcmp(): in the order of the lines, and by the stated times alone. */
 int order_compare(const struct life_input *a, const struct life_input *b);
 int order_compare_dates(const struct life_input *a, const struct life_input *b);
+/* Returns the time by which order_compare() places the input. */
+int64_t order_placed_ms(const struct life_input *i);
 /* Returns true if the records prove the order in which order_compare() has placed two events. */
 bool order_is_certain(const struct life_input *a, const struct life_input *b);
 /* Returns true if the event was recorded with a date but no time of day. */

@@ -60,8 +60,6 @@ int order_entries(struct life_input *input, unsigned count, struct entry **out,
 int order_settle(struct entry *e, unsigned count, const struct groups *g);
 /* Does the same for a shipment that its reception does not name. */
 int order_settle_shipments(struct entry *e, unsigned count, const struct groups *g);
-/* Returns the time by which order_compare() places the input. */
-int64_t order_placed_ms(const struct life_input *i);
 /* Compares the positions of two inputs in their author's log. */
 int order_compare_positions(const struct life_input *a, const struct life_input *b);
 

@@ -157,14 +157,6 @@ int registry_check(const struct registry *r, struct span statement, struct fault
 	return registry_change(r, statement, &c, f);
 }
 
-/* The first byte of the field Statement.found: its number, and the wire type of a message. */
-#define FOUND_TAG (TRAC__STATEMENT__BODY_FOUND << 3 | PROTOBUF_C_WIRE_TYPE_LENGTH_PREFIXED)
-
-bool registry_keeps_households(const struct registry *r)
-{
-	return r->keeps_households;
-}
-
 int registry_apply(struct registry *r, uint64_t index, struct span statement, struct fault *f)
 {
 	struct change c;
@@ -188,8 +180,6 @@ int registry_apply(struct registry *r, uint64_t index, struct span statement, st
 	if (c.is_final)
 		registry_keep_final(r, &c.closed);
 	apply_keys(r, &c);
-	if (index == 0)
-		r->keeps_households = statement.data[0] == FOUND_TAG;
 	r->last = c.kind;
 	r->size++;
 	return 0;

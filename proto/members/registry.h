@@ -83,8 +83,6 @@ int registry_check(const struct registry *r, struct span statement, struct fault
 uint64_t registry_size(const struct registry *r);       /* number of statements applied */
 /* The kind of the last one. */
 Trac__Statement__BodyCase registry_last(const struct registry *r);
-/* True if the network was founded with found_write_private(). False while entry 0 is missing. */
-bool registry_keeps_households(const struct registry *r);
 const char *registry_network(const struct registry *r);
 /* The verifier of the member log with its current key, and the id of that log. */
 const struct verifier *registry_verifier(const struct registry *r);

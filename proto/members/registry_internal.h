@@ -31,7 +31,6 @@ struct registry {
 	struct log_id log;              /* of the member log */
 	uint64_t size;
 	Trac__Statement__BodyCase last; /* kind of the last statement */
-	bool keeps_households;
 	bool is_replaying; /* during registry_replay() */
 	unsigned count, room;
 	struct member *member;          /* owned; room of them */

@@ -43,7 +43,15 @@ void judge_plausible(const struct judged *j, struct verdict *v);
 /* --- refurbished.c --- */
 
 /* The conditions of RULE_REFURBISHED, except that about locks. */
-enum refurbished_part { PART_OWNER, PART_TESTS, PART_DEFECTS, PART_DATA, PART_LATER, PART_COUNT };
+enum refurbished_part {
+	PART_OWNER,
+	PART_TESTS,
+	PART_DEFECTS,
+	PART_DATA,
+	PART_LATER,
+	PART_LOCKS,
+	PART_COUNT
+};
 void judge_parts(const struct judged *j, bool silent, struct verdict part[PART_COUNT]);
 /* Evaluates only PART_DATA. */
 void judge_data(const struct judged *j, struct verdict *v);

@@ -520,6 +520,19 @@ static void judge_later(const struct judged *j, const struct test_facts *t, stru
 	}
 }
 
+static void judge_locks(const struct judged *j, struct verdict *v)
+{
+	v->truth = TRUE_;
+	if (!life_locks(j->life, j->cycle))
+		return;
+	verdict_say(v, FALSE_, "it is locked", "il est verrouillé");
+	v->lacks = VERDICT_LACKS(TRAC__EVENT__BODY_UNLOCKED);
+	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
+		if (j->life->line[i].input->event->body_case == TRAC__EVENT__BODY_LOCKED)
+			verdict_cite_line(v, j, (int)i);
+	}
+}
+
 void judge_parts(const struct judged *j, bool silent, struct verdict part[PART_COUNT])
 {
 	struct test_facts t;
@@ -531,20 +544,7 @@ void judge_parts(const struct judged *j, bool silent, struct verdict part[PART_C
 	judge_defects(j, &t, &part[PART_DEFECTS]);
 	judge_data(j, &part[PART_DATA]);
 	judge_later(j, &t, &part[PART_LATER]);
-}
-
-/* judge_parts() omits this condition, because the indicators must agree with released nodes. */
-static void judge_locks(const struct judged *j, struct verdict *v)
-{
-	struct verdict locked = { .lacks = VERDICT_LACKS(TRAC__EVENT__BODY_UNLOCKED) };
-	if (!life_locks(j->life, j->cycle))
-		return;
-	verdict_say(&locked, FALSE_, "it is locked", "il est verrouillé");
-	for (unsigned i = line_next(j, 0); i < j->life->line_count; i = line_next(j, i + 1)) {
-		if (j->life->line[i].input->event->body_case == TRAC__EVENT__BODY_LOCKED)
-			verdict_cite_line(&locked, j, (int)i);
-	}
-	verdict_and(v, &locked);
+	judge_locks(j, &part[PART_LOCKS]);
 }
 
 void judge_refurbished(const struct judged *j, struct verdict *v)
@@ -554,7 +554,6 @@ void judge_refurbished(const struct judged *j, struct verdict *v)
 	v->truth = TRUE_;
 	for (unsigned i = 0; i < PART_COUNT; i++)
 		verdict_and(v, &part[i]);
-	judge_locks(j, v);
 }
 
 /* --- in France --- */

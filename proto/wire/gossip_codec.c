@@ -599,7 +599,7 @@ int gossip_unpack(struct gossip_box *box, struct span bytes, struct fault *f)
 		return fault_set(f, FAULT_PROTOCOL,
 				 "a peer's message has %zu bytes, and the limit is %u", bytes.size,
 				 GOSSIP_BYTES_MAX);
-	box->memory2 = unpack(&trac__gossip__descriptor, bytes, UNPACK_STRICT, f);
+	box->memory2 = unpack(&trac__gossip__descriptor, bytes, UNPACK_DROP_UNKNOWN, f);
 	if (!box->memory2) {
 		f->code = FAULT_PROTOCOL;
 		return -1;

@@ -5,5 +5,9 @@
 
 /* Each message takes a name. */
 extern const char refusal_unknown_member[], refusal_name_not_found[];
+/* It takes the name of a message and the number of the field. */
+extern const char refusal_unknown_field[];
+/* It takes the version of trac. */
+extern const char refusal_other_version[];
 
 #endif

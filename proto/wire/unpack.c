@@ -12,6 +12,7 @@
 
 #include "proto/base/arena.h"
 #include "proto/base/limits.h"
+#include "proto/wire/refusals.h"
 #include "proto/wire/value.h"
 
 /* Schemas are not recursive. The deepest nesting is Reply > Bundle > log > entry. */
@@ -311,9 +312,10 @@ static int unpack_field(const struct task *t, struct frame *w)
 	if (!field) {
 		if (t->flags & UNPACK_KEEP_UNKNOWN)
 			return keep_unknown(t, w, &v);
-		return fault_set(t->f, FAULT_INPUT,
-				 "%1s has a field %u that this version does not know: update tracd",
-				 w->type->short_name, v.number);
+		if (t->flags & UNPACK_DROP_UNKNOWN)
+			return 0;
+		return fault_set(t->f, FAULT_INPUT, refusal_unknown_field, w->type->short_name,
+				 v.number);
 	}
 	if (field->label == PROTOBUF_C_LABEL_REPEATED)
 		return store_in_list(t, w, field, &v);

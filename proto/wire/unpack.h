@@ -17,6 +17,7 @@ enum unpack_flags {
 	UNPACK_STRICT = 0,         /* unknown fields are refused */
 	UNPACK_KEEP_UNKNOWN = 1,   /* for events of newer versions: unknown fields are allowed */
 	UNPACK_BORROW_BYTES = 2,   /* fields of type bytes point into the input: do not write */
+	UNPACK_DROP_UNKNOWN = 4,   /* for messages of newer nodes: unknown fields are skipped */
 };
 
 /*

@@ -1,7 +1,7 @@
 /*
  * Format, id and salt of a store. History of formats:
  *	1	entries by log and index; never released
- *	2	entries by arrival, runs, salted keys
+ *	2	entries by arrival, runs, salted keys; never released
  *	3	names, watch; keys of donors and lots
  *	4	the same with emptied entries, which older versions take for damaged ones
  *	5, 6	formats 3 and 4 with a journal
@@ -13,15 +13,11 @@
 #include <sys/random.h>
 
 #include "store/db/guard.h"
-#include "store/db/progress.h"
 
 static struct span meta_key(const char *name)
 {
 	return (struct span){ (const uint8_t *)name, strlen(name) };
 }
-
-/* An older format that differs only in its derived tables. */
-#define STORE_FORMAT_DERIVED 2
 
 static bool has_rows(struct txn *t)
 {
@@ -144,21 +140,8 @@ static int identity_create(struct txn *t, const char *path, struct identity *out
 	return 0;
 }
 
-/* Accepts a format. Between 2 and 3 only derived tables changed, so they are dropped and rebuilt
- * like after a crash. */
-static int format_take(struct txn *t, uint32_t format, bool write, const char *path,
-		       struct fault *f)
+static int format_check(uint32_t format, const char *path, struct fault *f)
 {
-	if (format == STORE_FORMAT_DERIVED && write) {
-		progress_drop(t);
-		format_write(t, STORE_FORMAT);
-		return 0;
-	}
-	if (format == STORE_FORMAT_DERIVED)
-		return fault_set(f, FAULT_INPUT, "database %s has format %u. Start tracd, which "
-				 "upgrades it to format %d and keeps every entry",
-				 path, (unsigned)format,
-			STORE_FORMAT);
 	if (format > STORE_FORMAT_GAPS + STORE_FORMAT_JOURNAL)
 		return fault_set(f, FAULT_INPUT, "database %s has format %u, but this program "
 				 "reads format %d. Install a newer version", path, (unsigned)format,
@@ -197,7 +180,7 @@ int identity_open(struct txn *t, bool write, const char *path, struct identity *
 	if (!found || v.size != 4)
 		return fault_set(f, FAULT_INPUT, "database %s has no format number. It is damaged, "
 				 "or was not created by tracd", path);
-	if (format_take(t, get_u32(v.data), write, path, f) ||
+	if (format_check(get_u32(v.data), path, f) ||
 	    bytes_read(t, "uuid", out->uuid, STORE_UUID_SIZE, path, f))
 		return -1;
 	return bytes_read(t, "salt", out->salt, STORE_SALT_SIZE, path, f);

@@ -9,9 +9,9 @@ struct identity {
 	uint8_t salt[STORE_SALT_SIZE];
 };
 
-/* Reads the identity, or creates it in an empty store when t may write. path is for messages. An
- * older released format is upgraded when t writes. FAULT_INPUT for another format, for rows without
- * a format, and for a missing id or salt. A reading t only needs TABLE_META. */
+/* Reads the identity, or creates it in an empty store when t may write. path is for messages.
+ * FAULT_INPUT for an unknown format, for rows without a format,
+ * and for a missing id or salt. A reading t only needs TABLE_META. */
 int identity_open(struct txn *t, bool write, const char *path, struct identity *out,
 		  struct fault *f);
 

@@ -113,13 +113,6 @@ bool figures_may_show_redacted(const struct figures *g, struct txn *t)
 	return are_obsolete(g, t) ? discard_has_rows(t) : has_old_rows_to_remove(t);
 }
 
-bool figures_were_lenient(struct txn *t, uint32_t log)
-{
-	/* The oldest version stored no number for its rules. */
-	return progress_get(t, PROGRESS_FOLDED, log) > 0
-	       && (progress_get(t, PROGRESS_CONTEST, 1) & 0xffff) < FOLD_RULES_EVIDENCE;
-}
-
 /* The state of the rows, as far as it decides the next step. */
 struct survey {
 	bool are_obsolete, is_complete;

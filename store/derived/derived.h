@@ -83,10 +83,6 @@ uint64_t cells_lack(const struct index *x, struct txn *t);
 uint64_t figures_recount_left(const struct figures *g, struct txn *t);
 /* Returns true while rows may contain a text of a redacted entry. That needs no counting to end. */
 bool figures_may_show_redacted(const struct figures *g, struct txn *t);
-/* True if entries of that log were last counted by a version that called devices erased without
- * positive evidence. */
-bool figures_were_lenient(struct txn *t, uint32_t log);
-
 /* Removes the entries of a log from `size` on from all derived data. Call it before log_cut(), in
  * the same transaction. Flush an open index first, and create it again after the commit. A device
  * that began there counts again when its events return in any log; if they may not return, call

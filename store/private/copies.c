@@ -16,9 +16,6 @@
 #include "store/files/folder.h"
 #include "store/private/vfs.h"
 
-#define UNFINISHED COPIES_BEFORE ".new"
-#define DAY_SECONDS 86400
-
 static const char *path_in(const char *home, const char *name, char out[PATH_MAX])
 {
 	snprintf(out, PATH_MAX, "%s/%s", home, name);
@@ -109,63 +106,6 @@ static int sync_parent(const char *home, struct fault *f)
 {
 	char path[PATH_MAX];
 	return folder_sync_path(path_in(home, PRIVATE_DIRECTORY, path), f);
-}
-
-/* --- the migration's backup --- */
-
-static int remove_entry(void *directory, const char *name)
-{
-	return unlinkat(*(const int *)directory, name, 0);
-}
-
-static int remove_directory(const char *home, const char *name, struct fault *f)
-{
-	char path[PATH_MAX];
-	int fd = open(path_in(home, name, path), O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
-	if (fd < 0)
-		return errno == ENOENT ? 0 : folder_fault(f, path, "cannot remove this directory");
-	const int rc = folder_each(fd, remove_entry, &fd) < 0 || rmdir(path) < 0
-			       ? folder_fault(f, path, "cannot remove this directory")
-			       : sync_parent(home, f);
-	close(fd);
-	return rc;
-}
-
-int copies_begin_before(const char *home, struct fault *f)
-{
-	return remove_directory(home, UNFINISHED, f) < 0 ? -1 : open_directory(home, UNFINISHED, f);
-}
-
-int copies_end_before(const char *home, int directory, int rc, struct fault *f)
-{
-	char from[PATH_MAX], to[PATH_MAX];
-	struct fault ignored;
-	if (rc == 0)
-		rc = folder_sync(directory, path_in(home, UNFINISHED, from), f);
-	close(directory);
-	if (rc == 0)
-		rc = remove_directory(home, COPIES_BEFORE, f);
-	if (rc == 0 && rename(from, path_in(home, COPIES_BEFORE, to)) < 0)
-		rc = folder_fault(f, to, "cannot create this directory");
-	if (rc == 0)
-		return sync_parent(home, f);
-	remove_directory(home, UNFINISHED, &ignored);
-	return -1;
-}
-
-int copies_remove_before(const char *home, struct fault *f)
-{
-	return remove_directory(home, COPIES_BEFORE, f);
-}
-
-int copies_expire_before(const char *home, int64_t now_ms, struct fault *f)
-{
-	char path[PATH_MAX];
-	struct stat s;
-	if (lstat(path_in(home, COPIES_BEFORE, path), &s) < 0
-	    || now_ms / 1000 - s.st_mtime < COPIES_BEFORE_DAYS * DAY_SECONDS)
-		return 0;
-	return copies_remove_before(home, f);
 }
 
 /* --- damaged originals --- */

@@ -5,20 +5,8 @@
 #include "proto/base/bytes.h"
 #include "store/private/db.h"
 
-/* The backup that the migration takes, which the previous version can restore. */
-#define COPIES_BEFORE PRIVATE_DIRECTORY "/before-database"
-#define COPIES_BEFORE_DAYS 30
 /* Damaged originals. They may hold the only copy of some data, so only the user deletes them. */
 #define COPIES_DAMAGED PRIVATE_DIRECTORY "/damaged"
-
-/* Starts the migration's backup under a temporary name. Returns a descriptor of the directory. */
-int copies_begin_before(const char *home, struct fault *f);
-/* Closes that descriptor. If rc is 0, the backup gets its name; otherwise it is removed. */
-int copies_end_before(const char *home, int directory, int rc, struct fault *f);
-/* Removes the migration's backup, if there is one. Call it when personal data is erased. */
-int copies_remove_before(const char *home, struct fault *f);
-/* The same, but only if the backup is older than COPIES_BEFORE_DAYS. */
-int copies_expire_before(const char *home, int64_t now_ms, struct fault *f);
 
 /* Copies a file to COPIES_DAMAGED, durably. Its name there ends with a hash of its content. */
 int copies_set_aside(const char *home, const char *path, struct fault *f);

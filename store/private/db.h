@@ -17,7 +17,7 @@
 #define PRIVATE_DIRECTORY "bench"
 #define PRIVATE_FILE "private.db"
 #define PRIVATE_PATH PRIVATE_DIRECTORY "/" PRIVATE_FILE
-/* An empty file in the home, which tracd creates once the database exists. */
+/* An empty file in the home, which tracd creates once the database exists and has all data. */
 #define PRIVATE_CREATED "private-created"
 /* An empty file beside the database, by which trac tells tracd that it has met damage. */
 #define PRIVATE_SUSPECT PRIVATE_PATH "-suspect"
@@ -25,10 +25,9 @@
 struct private_db;
 
 enum private_mode {
-	/* Creates nothing. A home without a database appears as a read-only database in memory,
-	 * with the content of the files of older versions, if it has any. */
+	/* Creates nothing. A home without a database appears as an empty, read-only database. */
 	PRIVATE_READ,
-	/* Creates the database if necessary, with the content of such files. */
+	/* Creates the database if necessary. */
 	PRIVATE_WRITE,
 	/* For tracd: creates an empty database if necessary, and waits less for locks. */
 	PRIVATE_DAEMON,

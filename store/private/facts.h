@@ -29,8 +29,6 @@
 #define FACT_PURGE_DUE "purge-due"
 /* The time, in ms since 1970, since which redacted text may be in the file of a large store. */
 #define FACT_STORE_PURGE_SINCE "store-purge-since"
-/* The time, in ms since 1970, from which tracd may turn the WAL on. */
-#define FACT_WAL_FROM "wal-from"
 /* A position in this node's log (store/upkeep/lost_recipients.h). */
 #define FACT_RECIPIENTS_UNTIL "recipients-until"
 /* Followed by a log's origin: the number of its entries whose delivery errors are applied. */

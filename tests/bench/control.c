@@ -45,14 +45,16 @@ void control_send(struct control *c, const uint8_t *bytes, size_t size)
 
 size_t control_frame(const Trac__Request *q, uint8_t **frame)
 {
-	size_t size = trac__request__get_packed_size(q);
+	Trac__Request own = *q;
+	own.version = TRAC_VERSION;
+	size_t size = trac__request__get_packed_size(&own);
 	uint8_t *to = *frame = malloc(4 + size);
 
 	if (!to)
 		die("no memory for a request");
 	for (int i = 0; i < 4; i++)
 		to[i] = (uint8_t)(size >> (24 - 8 * i));
-	trac__request__pack(q, to + 4);
+	trac__request__pack(&own, to + 4);
 	return 4 + size;
 }
 

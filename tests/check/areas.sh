@@ -1,6 +1,6 @@
 #!/bin/bash
 # Every network test must state a valid area and cost, and be in the directory of that area.
-# Otherwise tests/pick.py would omit the test, or run it with the wrong build or releases.
+# Otherwise tests/pick.py would omit the test, or run it with the wrong build.
 # usage: areas.sh [ROOT]
 here=$(cd "$(dirname "$0")" && pwd)
 . "$(dirname "$0")/lib.sh"
@@ -29,10 +29,6 @@ while read -r test; do
 	fi
 	[[ $(header cost "$test") =~ $network_cost ]] ||
 		tell "$test" "the opening comment needs one line '# cost:' that matches $network_cost"
-	if grep -qE '^[^#]*(need_released|make_older_network)' "$test"; then
-		[ "$(header releases "$test")" ] ||
-			tell "$test" "the opening comment needs one line '# releases: VERSION...'"
-	fi
 	[[ ${test##*/} =~ ^[a-z][a-z0-9-]*\.sh$ && ! ${test##*/} =~ ^t[0-9] ]] ||
 		tell "$test" "name it after its behaviour, in lower case and without a number"
 done < <(files_named '*.sh' | grep '^tests/net/' | grep -vE "$helpers")

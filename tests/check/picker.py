@@ -36,9 +36,8 @@ def commit(*files):
 
 
 def name(line):
-    """Removes the build, the releases and the seeds from a line."""
-    return [word for word in line.split()[1:]
-            if word != 'env' and not word.startswith('RELEASES=') and ':' not in word]
+    """Removes the build and the seeds from a line."""
+    return [word for word in line.split()[1:] if ':' not in word]
 
 
 class Picker(unittest.TestCase):
@@ -60,7 +59,7 @@ class Picker(unittest.TestCase):
 
     def test_every_test_is_quick_or_listed_or_counted_as_not_started(self):
         commit('daemon/usb/import.c')
-        self.change_tests('tests/net/backup/downgrade.sh', 'tests/net/node/one-hub.sh')
+        self.change_tests('tests/net/upgrade/go-back.sh', 'tests/net/node/one-hub.sh')
         lines = pick('--quick') + [line for line in pick('--sample') if line[0] != '#']
         self.assertEqual(sorted(map(name, lines)), sorted(map(name, pick())))
 
@@ -94,26 +93,6 @@ class Picker(unittest.TestCase):
         commit('daemon/usb/import.c')
         Path('cli/workshop/api/http.c').write_text('')
         self.assertIn('net/api/', started(pick('--sample'))[0])
-
-    def test_a_sample_builds_two_releases_and_the_rotation_reaches_each(self):
-        versions = [line.split('=')[0] for line in output('tests/lib/released.sh', '--list')]
-        seen = set()
-        for _ in versions[:-1]:
-            older, newest = pick('--sample', '--releases')
-            self.assertEqual(newest, versions[-1])
-            seen.add(older)
-            for _ in range(10):
-                commit()
-        self.assertEqual(seen, set(versions[:-1]))
-
-    def test_a_changed_test_gets_its_release_and_tests_of_others_do_not_start(self):
-        self.change_tests('tests/net/device/keeper-released.sh')
-        older, newest = pick('--sample', '--releases')
-        self.assertEqual(older, '1.0.0')
-        lines = pick('--sample')
-        self.assertIn('device/keeper-released.sh', started(lines)[0])
-        self.assertIn('- tests/net/device/keeper-mixed-hubs.sh', lines)
-        self.assertIn(f'build env RELEASES=1.0.0,{newest} tests/net/cli/csv-columns.sh', lines)
 
     def test_without_a_history_the_changes_are_unknown_and_tests_still_start(self):
         shutil.rmtree('.git')

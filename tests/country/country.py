@@ -264,20 +264,14 @@ def life(node, serial):
 def journey(c):
     """A device passes four workshops: one is revoked, one is off, one is of a released version."""
     path, reader = c.workshops[:4], c.workshops[-1]
-    released = subprocess.run(["tests/lib/released.sh", "newest"], capture_output=True, text=True,
-                              check=False)
+    released = subprocess.run(["tests/lib/released.sh"], capture_output=True, text=True, check=False)
     if released.returncode == 1:
-        print("missing: the released commits are not in this clone")
+        print("missing: the released commit is not in this clone")
     elif released.returncode:
         sys.exit("a released version does not build: " + released.stderr)
     else:
         path[2].kill(signal.SIGTERM)
-        path[2].trac("scope", "all")
-        with open(path[2].home + "/tracd.conf", encoding="utf-8") as conf:
-            kept = [line for line in conf if not line.startswith("scope")]
-        with open(path[2].home + "/tracd.conf", "w", encoding="utf-8") as conf:
-            conf.writelines(kept)
-        path[2].programs = released.stdout.split()[-1]
+        path[2].programs = released.stdout.rstrip("\n")
         path[2].start()
     serial = c.record(path[0])
     for giver, taker in zip(path, path[1:]):

@@ -67,38 +67,3 @@ upgrades_itself() {
 	[ "$(sql_pid)" != "$sql" ]
 	has_figures
 }
-# as doc/operation.md says
-goes_back() {
-	local old
-	old=$(at atelier apt list -a tracd | awk 'NF > 1 && $2 !~ /\+1$/ { print $2; exit }')
-	at atelier sh -ec "apt install --yes --allow-downgrades tracd=$old trac-cli=$old
-		apt-mark hold tracd trac-cli"
-	[ "$(version)" = "$old" ]
-	link
-	at atelier apt-mark unhold tracd trac-cli
-}
-# Installs these packages under the version of a release that has neither keep_prices nor the
-# private database, and then upgrades again.
-goes_further_back() {
-	local deb old=$WORK/older
-	mkdir "$WORK/atelier/srv/older"
-	for deb in "$WORK"/deb/*.deb; do
-		dpkg-deb --raw-extract "$deb" "$old"
-		sed -i -E 's/^(Version: ).*/\10.3.0~20261222072511/
-			s/(trac-cli \(= )[^)]*/\10.3.0~20261222072511/' "$old/DEBIAN/control"
-		# this package stands for a version that leaves the comments alone
-		find "$old/DEBIAN" -name postinst \
-			-exec sed -i 's/^if grep -qsE .^#.*/if false; then/' {} +
-		dpkg-deb --build -Znone "$old" "$WORK/atelier/srv/older"
-		rm -r "$old"
-	done
-	at atelier sh -ec 'trac people --add "Anne Morvan"
-		apt-get install --yes --allow-downgrades /srv/older/*.deb' | tee "$WORK/downgraded"
-	grep -q 'WARNING: .* cannot read .*private.db' "$WORK/downgraded"
-	at atelier grep '^#0.3.0# keep_prices' /var/lib/tracd/tracd.conf
-	link
-	at atelier sh -ec 'apt-get install --yes /srv/deb/*.deb
-		grep ^keep_prices /var/lib/tracd/tracd.conf
-		trac people | grep Morvan'
-	link
-}

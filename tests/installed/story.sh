@@ -294,9 +294,7 @@ step "trac web opens the work of the workshop" opens_web
 step "restart brings node and link back" restarts
 step "a new version that another key has signed is refused" refuses_other_key
 step "unattended-upgrades installs it under the right key, and the node goes on" upgrades_itself
-step "a version that disappoints is left for the one before" goes_back
 step "reload takes new settings" reloads
-step "a downgrade warns of the private database, and disables unknown settings" goes_further_back
 step "root changes which logs the workshop keeps, and its node goes on" changes_scope
 step "reload fails when settings are refused, and the node goes on" refuses_to_reload
 step "an event crosses afterwards" event_crosses 5CG8123ABD

@@ -11,6 +11,8 @@ import socket
 import struct
 import sys
 
+from control_socket import framed
+
 FIRST, COUNT, BATCH = map(int, sys.argv[2:5])
 HOW = sys.argv[5] if len(sys.argv) > 5 else ""
 WHEN_MS = 1741168800000
@@ -42,8 +44,7 @@ def event(i):
 
 def request(first):
     events = b"".join(sized(1, event(i)) for i in range(first, min(first + BATCH, FIRST + COUNT)))
-    message = sized(1, events)
-    return struct.pack(">I", len(message)) + message
+    return framed(sized(1, events))
 
 
 def fields(data):

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """A tracd that answers otherwise, for tests: between.py SOCKET REAL_SOCKET [ASKED ANSWERED]
 
-Passes one request after the other on to tracd at REAL_SOCKET. Like a later version, it adds to each
+Passes each request on to tracd at REAL_SOCKET. Like a later version, it adds to each
 reply, and to the message in it, a field that today's trac does not know. Or it lies: who asks for
 the device ASKED gets the true answer about ANSWERED, which is as long.
 """
@@ -9,6 +9,7 @@ import os
 import socket
 import struct
 import sys
+import threading
 
 UNKNOWN = bytes([0x98, 0xFA, 0x01, 0x01])    # field 4003 with the value 1
 
@@ -72,4 +73,4 @@ server.bind(sys.argv[1] + ".new")
 server.listen()
 os.rename(sys.argv[1] + ".new", sys.argv[1])
 while True:
-    serve(server.accept()[0])
+    threading.Thread(target=serve, args=server.accept()[:1], daemon=True).start()

@@ -16,6 +16,7 @@ from damage import pack, take_varint
 NETWORK = os.environ['NETWORK']
 GREETING, SUMMARY, HEAD, WANT, FRAME, PING, PONG = range(1, 8)
 LETTER, EVIDENCE, ASK, ANSWER = 9, 10, 13, 14
+LATER_FIELDS = [[4003, 1], [4004, b'of a later release']]
 # from daemon/common/ipc.h
 CONFIG, ALLOW, DIAL, UP, DOWN, MESSAGE, SEND = 1, 2, 3, 8, 9, 18, 19
 # private keys in PKCS #8 form, without their last 32 bytes
@@ -106,8 +107,9 @@ class Peer:
     Raises ConnectionError when that node closes the connection.
     """
 
-    def __init__(self, name, node):
+    def __init__(self, name, node, level=5, later_fields=()):
         self.name = name
+        self.hello_end = [[8, 32 | level << 1], *later_fields]
         key = Key(f'{name}/keys/link.key', X25519)
         node_key, address = node.split('@')
         self.socket, theirs = socket.socketpair()
@@ -147,7 +149,7 @@ class Peer:
     def greet(self):
         """Sends a greeting with a wrong digest, so that the node replies with its summary."""
         self.send(GREETING, [[1, 1], [2, NETWORK.encode()], [3, self.name.encode()], [4, 3],
-                             [5, bytes(32)], [6, 0], [7, 0], [8, 38]])
+                             [5, bytes(32)], [6, 0], [7, 0], *self.hello_end])
 
     def announce(self, name, entries, key):
         self.send(HEAD, [[1, log_id(name)], [2, key.checkpoint(name, entries)], [3, len(entries)]])

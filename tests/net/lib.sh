@@ -20,6 +20,7 @@ if [[ $BIN = *[!A-Za-z0-9/._-]* ]]; then
 	ln -s "${BIN%/bin}" "$WORK/.build"
 	BIN=$WORK/.build/bin
 fi
+# shellcheck disable=SC2034 # for tests that change $BIN
 TODAY=$BIN
 # The test's processes inherit this lock, including detached ones, for which the shell cannot wait.
 exec {IN_USE}>"$WORK/.in-use"
@@ -27,7 +28,7 @@ flock "$IN_USE"
 KEEP=${KEEP:-}
 NETWORK=${NETWORK:-fne.example}
 PIDS=()
-declare -A IS_NEW=() CLOCK=() release=()
+declare -A IS_NEW=() CLOCK=()
 PORT=
 exec {SILENT}<> <(:)   # nothing ever comes from it, so reading it is a pause without a process
 export LC_ALL=C.UTF-8
@@ -58,14 +59,18 @@ is_ours() {
 	[ "$parent" = "$BASHPID" ] || grep -qsF "$WORK" "/proc/$1/cmdline"
 }
 has_exited() { ! is_ours "$1"; }
+stop_all() {
+	local pid
+	for pid in "${PIDS[@]}"; do ! is_ours "$pid" || kill "$pid" 2>/dev/null || true; done
+	for pid in "${PIDS[@]}"; do wait "$pid" 2>/dev/null || true; done
+}
 
 cleanup() {
 	local status=$?
 	if [ -n "$KEEP" ] && [ "$status" -eq 0 ]; then
 		return
 	fi
-	for pid in "${PIDS[@]}"; do ! is_ours "$pid" || kill "$pid" 2>/dev/null || true; done
-	for pid in "${PIDS[@]}"; do wait "$pid" 2>/dev/null || true; done
+	stop_all
 	[[ $status = 0 || $status = 130 ]] || return 0   # after a failure the folder is kept
 	# A daemon that Node.js has started is no child of this shell, and does not hold the lock.
 	for pid in "${PIDS[@]}"; do wait_for 30 "process $pid ends" has_exited "$pid"; done
@@ -109,35 +114,46 @@ wait_for() {
 	done
 }
 
-# claim_ports: reserves a hundred ports. The lock is held while this test or one
-# of its daemons lives.
+# lock_ports BLOCK [OPTION]: reserves the hundred ports from BLOCK00 with flock. The lock is held
+# while this test or one of its daemons lives.
+lock_ports() {
+	local claim=/tmp/trac-ports-$1
+	[ -z "${PORTS_LOCK:-}" ] || exec {PORTS_LOCK}<&-
+	[ -e "$claim" ] || (umask 022 && : >"$claim")
+	exec {PORTS_LOCK}<"$claim"
+	flock "${@:2}" "$PORTS_LOCK" && PORT=${1}00
+}
 claim_ports() {
-	local block claim lock
-	for block in {200..299}; do
-		claim=/tmp/trac-ports-$block
-		[ -e "$claim" ] || (umask 022 && : >"$claim")
-		exec {lock}<"$claim"
-		flock -n "$lock" && { PORT=${block}00; return; }
-		exec {lock}<&-
-	done
+	local block
+	for block in {200..299}; do lock_ports "$block" --nonblock && return; done
 	fail "ports 20000 to 29999 are all claimed"
 }
 
-# need_released: provides the versions in the test's line "releases:". Sets ${release[VERSION]} to
-# the programs of one, and ${released[@]} to those of all, the oldest first. An index of that array
-# is the position among all releases, so 0 is always 0.1.0, and the array can have gaps. Skips the
-# rest of the test in a clone without the history, and fails it if a version does not build.
+# need_released: sets $RELEASED to the programs of 1.6.0, for a test of a mixed network. Skips the
+# rest of the test in a clone without the history, and fails it if that version does not build.
 need_released() {
-	local list position version programs status=0
-	# shellcheck disable=SC2086  # one argument for each version
-	list=$(with_real_clock tests/lib/released.sh $NEEDED_RELEASES) || status=$?
-	[ "$status" != 1 ] || { say "missing: the released commits are not in this clone"; exit 0; }
-	[ "$status" = 0 ] || fail "a released version does not build"
-	released=()
-	while read -r position version programs; do
-		released[position]=$programs release[$version]=$programs
-	done <<<"$list"
+	local status=0
+	# shellcheck disable=SC2034
+	RELEASED=$(with_real_clock tests/lib/released.sh) || status=$?
+	[ "$status" != 1 ] || { say "missing: the released commit is not in this clone"; exit 0; }
+	[ "$status" = 0 ] || fail "the released version does not build"
 }
+
+# open_stored NAME VERSION: stops all nodes, and unpacks a fixture of tests/stored into $WORK. Its
+# nodes have fixed ports, for which the test may have to wait. Sets $VKEY and $JOIN.
+open_stored() {
+	stop_all
+	tar -xpf "tests/stored/$1/$2.tar.xz" -C "$WORK" --recursive-unlink --no-same-owner \
+		--warning=no-timestamp
+	# shellcheck source=/dev/null
+	lock_ports "$(. "$WORK/variables" && say $((PORT / 100)))"
+	# shellcheck source=/dev/null
+	. "$WORK/variables"
+}
+# stored_versions NAME: prints the versions that have made that fixture
+stored_versions() { basename -s .tar.xz "tests/stored/$1"/*.tar.xz; }
+# is_since RELEASE: true if $VERSION is that release or a later one
+is_since() { awk "\$1 == \"$1\", 0" tests/stored/releases.tsv | grep -q "^${VERSION:?}\s"; }
 
 # sets $PORT to the next port on which nothing listens
 next_port() {
@@ -197,17 +213,6 @@ valid_pdf() {
 	done
 }
 
-# not_called_forged PROGRAMS PDF KEY: a released trac verifies a certificate of today's layout. One
-# before 1.2.0 finds no signature. It must say so, and not that the file is forged or damaged.
-not_called_forged() {
-	if [[ " ${released[*]:6} " = *" $1 "* ]]; then
-		exits 0 "$1/trac" verify "$2" --authority "$3"
-		return
-	fi
-	exits 65 "$1/trac" verify "$2" --authority "$3"
-	! grep -Ei 'forged|changed|damaged' "$WORK/err" || fail "$1 calls $2 forged"
-}
-
 # Conditions, for wait_for and if.
 
 # json_matches FILTER COMMAND...: true if the jq filter yields at least one value for the command's
@@ -227,7 +232,6 @@ start() {
 	local has_ended=
 	wait_for 20 "$1 answers" answers_or_has_ended "$1" $!
 	[ -z "$has_ended" ] || fail "$1 has ended: $(tail -n 1 "$WORK/$1/tracd.log")"
-	local BIN=$TODAY   # a released trac may not understand the authority
 	if [[ ${IS_NEW[$1]:-} && ${2:-} != unshare ]] && trac authority status &>/dev/null; then
 		joined "$1"
 	fi
@@ -256,26 +260,15 @@ stop() {
 saved() { printf '%s /media/stick\n' "$(date -u +%FT%TZ)" | tee "$WORK/$1"/last-{backup,copy,keys} >/dev/null; }
 
 # make_authority: creates and starts home `authority`; sets $VKEY to its vkey and
-# $JOIN to its join address. If $FOUNDER is set, the programs there found the network.
+# $JOIN to its join address.
 make_authority() {
 	next_port
 	trac authority init authority --network "$NETWORK" --name authority \
 		--title Authority --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT" >/dev/null
 	VKEY=$(cat "$WORK/authority/authority.vkey")
 	saved authority
-	if [ "${FOUNDER:-}" ]; then
-		BIN=$FOUNDER start authority
-		stop authority
-	fi
 	start authority
 	JOIN="$(field authority link_key)@127.0.0.1:$PORT"
-}
-
-# make_older_network: make_authority for a network that version 0.3.0 founded, for compatibility
-# tests only. For its first hour, workshops record household details in their logs.
-make_older_network() {
-	need_released
-	FOUNDER=${release[0.3.0]} make_authority
 }
 
 # make_node ROLE NAME [OPTION...]: creates an admitted node that knows the
@@ -397,19 +390,6 @@ has_reports() {
 		trac "$1" indicators I15 --to "$(reported_month)" --json && knows_all "$@"
 }
 
-# hubs_read_sums NAME...: the hubs and the authority, as if an hour had passed since each was
-# updated; then each says that all of them read sums. Needs late_clock.
-hubs_read_sums() {
-	local size hub
-	for size in 1 2; do
-		for hub; do stop "$hub"; done
-		for hub; do LATE_X=400 start "$hub" env "LD_PRELOAD=$LATE"; done
-		for hub; do wait_for 60 "$hub tells what it reads" has_recorded "$hub" "$size"; done
-		for hub; do stop "$hub"; done
-		for hub; do start "$hub"; done
-		for hub; do wait_for 60 "$hub knows it of all" knows_all "$hub" "$@"; done
-	done
-}
 has_recorded() { [ "$(field "$1" own_size)" -ge "$2" ]; }
 # knows_all NAME OTHER...: whether that node holds all that the others have recorded by now
 knows_all() {
@@ -419,8 +399,8 @@ knows_all() {
 	done
 }
 
-# older NAME: as if its home had been made before there was a scope, which older versions refuse
-older() { sed -i '/^scope/d' "$WORK/$1/tracd.conf"; }
+# keep_all_logs NAME: has that workshop store the logs of all members, from its next start
+keep_all_logs() { sed -i '/^scope/d' "$WORK/$1/tracd.conf"; }
 
 # receive NAME SERIAL: records a computer received from a school
 receive() {

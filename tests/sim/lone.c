@@ -173,6 +173,7 @@ struct gossip greeting_of(unsigned member)
 	snprintf(g.greeting.network, sizeof g.greeting.network, NET);
 	name_of(member, g.greeting.member);
 	g.greeting.scope = 3;
+	g.greeting.instance = instance_of(0, false);
 	g.greeting.digest[1] = 1; /* A zero digest marks a restored server. */
 	return g;
 }

@@ -34,6 +34,5 @@
 #define HEADS_BURST 512
 #define SERVES_RATE 2000
 #define LETTERS_RATE 500
-#define LETTERS_UNANSWERED_MAX 2
 
 #endif

@@ -113,30 +113,6 @@ static void the_absent_are_told_of_at_once(void **state)
 	lone_end(b);
 }
 
-/* A node of an older version, which does not answer letters, gets only two. */
-static void who_knows_no_letters_gets_few(void **state)
-{
-	struct lone *b = begin(true);
-	struct gossip g = letter(b, 3, 4), answer;
-	uint32_t link[4];
-
-	(void)state;
-	for (unsigned i = 0; i < LETTERS_UNANSWERED_MAX; i++) {
-		hear(b, 1, &g);
-		assert_ptr_equal(&g, sent(b, GOSSIP_LETTER));
-	}
-	hear(b, 1, &g);
-	assert_int_equal(LETTER_NO_ROUTE, sent(b, GOSSIP_LETTER)->letter.code);
-	assert_int_equal(0, gossip_list_routes(b->core, name_of(b, 4), link, 4));
-	/* its answer shows that it supports letters */
-	answer = letter(b, 4, 3);
-	hear(b, 2, &answer);
-	hear(b, 1, &g);
-	assert_ptr_equal(&g, sent(b, GOSSIP_LETTER));
-	assert_int_equal(1, gossip_list_routes(b->core, name_of(b, 4), link, 4));
-	lone_end(b);
-}
-
 static void routes_are_direct_then_hubs(void **state)
 {
 	struct lone *b = lone_begin(6, 2);
@@ -152,10 +128,6 @@ static void routes_are_direct_then_hubs(void **state)
 	assert_int_equal(3, gossip_list_routes(b->core, name_of(b, 5), link, 4));
 	assert_int_equal(4, link[0]);
 	assert_int_equal(1, gossip_list_routes(b->core, name_of(b, 5), link, 1));
-	set(b, (struct gossip_event){ GOSSIP_SET_RELAYED, .connection = 4 });
-	set(b, (struct gossip_event){ GOSSIP_SET_RELAYED, .connection = 4 });
-	set(b, (struct gossip_event){ GOSSIP_SET_RELAYED, .connection = 99 });
-	assert_int_equal(2, gossip_list_routes(b->core, name_of(b, 5), link, 4));
 	lone_end(b);
 }
 
@@ -185,7 +157,6 @@ int main(void)
 		cmocka_unit_test(a_hub_passes_on_once),
 		cmocka_unit_test(who_is_no_hub_passes_nothing_on),
 		cmocka_unit_test(the_absent_are_told_of_at_once),
-		cmocka_unit_test(who_knows_no_letters_gets_few),
 		cmocka_unit_test(routes_are_direct_then_hubs),
 		cmocka_unit_test(a_flood_is_dropped),
 	};

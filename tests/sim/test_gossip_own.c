@@ -419,7 +419,7 @@ static struct gossip greeting_of_instance(unsigned member, uint64_t instance)
 {
 	struct gossip g = greeting_of(member);
 
-	g.greeting.instance = instance;
+	g.greeting.instance = instance_of(instance << 6, false);
 	return g;
 }
 

@@ -30,7 +30,6 @@ static struct lone *begin(bool own, bool soon)
 	return b;
 }
 
-/* A greeting of a node of today. */
 static void greet_new(struct lone *b, uint32_t link, unsigned member, bool own)
 {
 	struct gossip g = greeting_of(member);
@@ -56,15 +55,14 @@ static void it_begins_with_the_second_hub(void **state)
 	struct lone *b = begin(false, true);
 
 	(void)state;
-	greet(b, 1, 2);                /* a hub of the first releases answers no questions */
 	greet_new(b, 2, 3, false);
-	greet_new(b, 3, 4, false);     /* nor does a workshop */
+	greet_new(b, 3, 4, false);     /* a workshop answers no questions */
 	assert_int_equal(0, count(b, GOSSIP_DO_STORE_SCOPE));
 	greet_new(b, 4, 0, false);     /* and the authority may be off for days */
 	assert_int_equal(0, count(b, GOSSIP_DO_STORE_SCOPE));
-	greet_new(b, 5, 2, false);     /* that hub was updated */
+	greet_new(b, 5, 2, false);
 	assert_int_equal(1, count(b, GOSSIP_DO_STORE_SCOPE));
-	assert_int_equal(5, count(b, GOSSIP_DO_CLOSE));
+	assert_int_equal(4, count(b, GOSSIP_DO_CLOSE));
 	set(b, (struct gossip_event){ GOSSIP_SET_SCOPE, .is_set = false });
 	step(b, (struct gossip_event){ .type = GOSSIP_ON_TICK });
 	assert_int_equal(1, count(b, GOSSIP_DO_STORE_SCOPE));
@@ -203,7 +201,6 @@ static void only_hubs_are_asked(void **state)
 	greet_new(b, 1, 4, false);
 	greet_new(b, 2, 2, false);
 	greet_new(b, 3, 2, false);     /* a second link to the same hub */
-	greet(b, 4, 3);                /* a hub of the first releases */
 	assert_int_equal(1, gossip_list_servers(b->core, hub, 4));
 	hear(b, 2, &ask);              /* this node is no hub */
 	assert_int_equal(0, count(b, GOSSIP_DO_DELIVER_QUERY));

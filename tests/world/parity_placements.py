@@ -7,10 +7,14 @@ the name of its kind is exempt: as in all released versions, it is recorded as i
 from concurrent.futures import ThreadPoolExecutor
 
 import steps
-from released_stories import HOUSEHOLD, WIPE, prepare
 
 SERIALS = {letter: f'5CG907{letter * 3}7' for letter in 'ABCD'}
-PREPARATION = prepare('A B C D')
+WIPE = 'level=clear technique=overwrite tool=nwipe verification=full'
+HOUSEHOLD = 'recipient_type=final_user public=low_income department=31'
+PREPARATION = f'''received A B C D maker=HP origin=external donor_type=company device_type=laptop
+    wiped A B C D {WIPE} medium.type=hdd result=success
+    tested A B C D failed=0
+    ready A B C D warranty_months=6'''
 STORY = f'''
     {PREPARATION}
     stored A B C D place=shop shelf=S1

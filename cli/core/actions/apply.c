@@ -27,12 +27,7 @@ const char *action_find_disk_question(const struct action_plan *p, unsigned devi
 			  "record disk_removed instead");
 		return "part";
 	}
-	/* Released versions accepted a lot, which gets a warning instead. */
-	if (p->selection->lot || form_names_disk(&form->event)
-	    || !form_script_needs_disk(form, "medium.serial"))
-		return NULL;
-	form_refuse_disk(form, DISK_ASK_WHICH, why);
-	return STATED_DISK;
+	return NULL;
 }
 
 static int validate_event(const struct fields *event, struct batch *b, struct fault *f)

@@ -58,7 +58,7 @@ const char *action_find_disk_prompt(const struct action_plan *p, unsigned device
 	const struct form *form = &p->selection->device[device];
 	const struct fields *stated = &p->statement->event;
 	const bool has_old_disk = fields_value(stated, ANSWER_OLD_DISK);
-	if (!form->is_open || statement_is_literal(p->statement, form))
+	if (!form->is_open || p->statement->is_complete)
 		return NULL;
 	if (form_needs_disk(form, ANSWER_OLD_DISK) && !has_old_disk && !has_part(stated, "removed"))
 		return ANSWER_OLD_DISK;

@@ -40,7 +40,6 @@ bool synonym_next(const char **list, char out[FIELD_NAME_SIZE]);
 
 /* --- stated_devices.c, lot.c and stated_event.c --- */
 
-bool statement_is_literal(const struct statement *s, const struct form *device);
 void lot_make_id(const struct selection *a, const struct form *device, const struct statement *s,
 		 const char *id_name, struct made_id *out);
 /* Makes form->event from the stated fields. q->id is the id of that event. */

@@ -4,7 +4,7 @@
  * event travel with it, and tracd records an action whole or not at all.
  *
  * A kind of event with all its fields, and without a plain device, is literal: it is recorded with
- * exactly those fields, as in all released versions.
+ * exactly those fields.
  */
 #ifndef TRAC_ACTIONS_PLAN_H
 #define TRAC_ACTIONS_PLAN_H

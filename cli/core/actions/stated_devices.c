@@ -121,7 +121,7 @@ static bool fits_series(const struct statement *s, const char *word)
 }
 
 /* The shape of a word decides only if nobody is asked about it: in an arrival, which expects a new
- * device, and in a script, which keeps the refusals of released versions. */
+ * device, and in a script. */
 static int check_new_device(const struct statement *s, const struct form *form, const char *word,
 			    bool is_attended, struct fault *f)
 {
@@ -156,37 +156,19 @@ static int check_distinct(const struct selection *a, unsigned device, struct fau
 	return 0;
 }
 
-/* Returns true if the statement has all fields that version 1.4.0 required. */
-static bool is_complete(const struct statement *s, const struct form *form)
-{
-	struct fields event = { 0 };
-	struct fault ignored;
-	const bool is_valid = fields_copy(&event, &s->event, &ignored) == 0
-			      && fields_copy(&event, &form->known.ident, &ignored) == 0
-			      && recording_is_complete(form->commune, &event);
-	fields_clear(&event);
-	return is_valid;
-}
-
-bool statement_is_literal(const struct statement *s, const struct form *form)
-{
-	return s->is_complete || (!s->action && !s->devices.count && is_complete(s, form));
-}
-
 int action_select_stated(struct selection *a, const struct statement *s, struct batch *b,
 			 struct fault *f)
 {
 	selection_begin_stated(a, b);
 	selection_make_forms(a, s->devices.count ? s->devices.count : 1);
-	if (!s->action && statement_is_literal(s, a->device) && !s->description.count
-	    && !s->grade.count && !s->private.count)
+	if (!s->action && s->is_complete && !s->description.count && !s->grade.count
+	    && !s->private.count)
 		return 0;
 	for (unsigned i = 0; i < a->count; i++) {
 		const struct form *form = &a->device[i];
 		if (open_form(a, s, i, f) < 0 || check_distinct(a, i, f) < 0)
 			return -1;
-		if (!s->devices.count || !form->known.is_new
-		    || (a->count == 1 && is_complete(s, form)))
+		if (!s->devices.count || !form->known.is_new)
 			continue;
 		if (check_new_device(s, form, s->devices.at[i].value, b->options.is_attended, f)
 		    < 0)

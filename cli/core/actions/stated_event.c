@@ -336,10 +336,23 @@ static int rename_old_disk(struct form *form, struct fault *f)
 	return 0;
 }
 
+/* A kind of event with all its details is recorded as it is written, at every entrance. */
+static bool is_written_in_full(const struct statement *s, const struct form *form)
+{
+	struct fields event = { 0 };
+	struct fault ignored;
+	const bool is_valid = !s->action && !s->devices.count
+			      && fields_copy(&event, &s->event, &ignored) == 0
+			      && add_all_absent(&event, &form->known.ident, &ignored) == 0
+			      && recording_is_complete(form->commune, &event);
+	fields_clear(&event);
+	return is_valid;
+}
+
 int stated_fill(struct selection *a, struct form *form, const struct action_request *q,
 		const struct fields *stated, struct fault *f)
 {
-	const bool is_literal = statement_is_literal(q->statement, form);
+	const bool is_literal = q->statement->is_complete || is_written_in_full(q->statement, form);
 	const bool uses_history = form->is_open && !is_literal;
 	const bool is_strict = q->batch->options.is_strict;
 	form->kind = q->action ? action_kind(q->action) : q->statement->kind;

@@ -223,12 +223,7 @@ int attach_delete(struct client *c, const uint8_t sha256[ATTACH_HASH_SIZE], stru
 	request.body_case = TRAC__REQUEST__BODY_SHARE;
 	request.share = &q;
 	Trac__Reply *r = client_answer(c, &request, TRAC__REPLY__BODY_FETCH, f);
-	int rc = r ? 0 : -1;
-	if (rc == 0 && r->fetch->held)
-		rc = fault_set(
-			f, FAULT_UNAVAILABLE,
-			"the file was not deleted, because the running tracd is too old. Restart "
-			"tracd, then try again");
+	const int rc = r ? 0 : -1;
 	unpack_free(r);
 	return rc;
 }

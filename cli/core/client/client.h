@@ -61,6 +61,8 @@ void client_await_derived(int64_t limit_ms, bool shows_progress);
  * even if the caller ignored the error. An operation that never reached tracd has lost nothing.
  */
 void client_begin_operation(void);
+/* Until the operation ends, its connections, lookups and searches wait for a restart of tracd. */
+void client_await_restart(void);
 /* Returns -1 and sets f if the operation has lost a request. Call it before writing a result. */
 int client_check_operation(struct fault *f);
 /* Takes the operation's own result and fault, and returns its final ones. It also fails if data
@@ -117,8 +119,8 @@ Trac__Reply *client_lookup(struct client *c, Trac__LookupRequest *lookup,
 
 /* Sends a request about the private data of recipients, on a connection of its own. */
 Trac__Reply *client_recipients(const char *home, Trac__RecipientsRequest *q, struct fault *f);
-/* Asks for the private details of the hand-overs with these ids. *out is NULL if count is 0, or if
- * tracd is too old to keep such details. After a failure the details are unknown, not absent. */
+/* Asks for the private details of the hand-overs with these ids. *out is NULL if count is 0.
+ * After a failure the details are unknown, not absent. */
 int client_hand_overs(const char *home, ProtobufCBinaryData *id, size_t count, Trac__Reply **out,
 		      struct fault *f);
 

@@ -1,8 +1,8 @@
 /*
- * Corrects the recorded facts of devices, with events that every released version understands.
+ * Corrects the recorded facts of devices.
  *
  * - Each changed device gets an "identified" event with the new values, which is marked as an edit.
- *   Released versions treat it as a sighting, so it is dated just after the corrected event.
+ *   It is dated just after the corrected event.
  * - A new number or maker moves events or links both identifiers (identity.c).
  * - A year of service from a donor's list outweighs an identification, and so does an earlier
  *   agreement. The events that state them are replaced by corrected copies.

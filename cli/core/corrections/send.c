@@ -15,30 +15,18 @@ enum { ID_IDENTIFIED, ID_LINK };
 
 /* --- the date of a correction --- */
 
-/* Released versions leave work without a time at noon, and move only an arrival before that. */
-static int64_t placed_ms(const struct life_input *at)
-{
-	const bool is_arrival = kind_movement(kind_by_tag(at->event->body_case))
-				== MOVEMENT_ARRIVAL;
-	return at->event->time_ms + (at->shift_ms > 0 || is_arrival ? at->shift_ms : 0)
-	       - at->early_ms;
-}
-
-/* Released versions order events by their stored times, so a time that suits both is preferred. */
+/* Returns a time just after the corrected event, but before the departure if that is possible. */
 static int64_t find_time(const struct life *l, const struct life_input *corrected)
 {
 	const struct life_input *left = state_has_left(l->state) ? life_since(l) : NULL;
-	const int64_t now_ms = clock_now_ms(), end_ms = left ? placed_ms(left) : now_ms;
-	const int64_t stored_ms = corrected->event->time_ms, after_ms = placed_ms(corrected) + 1;
-	if (stored_ms >= after_ms && stored_ms + 1 < end_ms
-	    && (!left || stored_ms + 1 < left->event->time_ms))
-		return stored_ms + 1;
+	const int64_t now_ms = clock_now_ms(), end_ms = left ? order_placed_ms(left) : now_ms;
+	const int64_t after_ms = order_placed_ms(corrected) + 1;
 	/* An earlier edit follows the departure if the date of the arrival was corrected since. */
 	if (left && end_ms <= after_ms && event_is_edit(corrected->event))
 		return after_ms;
 	/* An event of today without a time of day may be placed in the future. */
 	if (after_ms > now_ms && event_has_only_day(corrected->event))
-		return stored_ms;
+		return corrected->event->time_ms;
 	return left && end_ms <= after_ms ? end_ms - 1 : after_ms;
 }
 

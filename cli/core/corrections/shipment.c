@@ -24,22 +24,12 @@ static int64_t time_before(const Trac__Event *e)
 	return e->time_ms - (c.hour || c.minute || c.second ? SECOND_MS : e->time_ms % SECOND_MS);
 }
 
-/* The shipment follows the sender's own work, and otherwise precedes all that the recipient has
- * recorded. Nodes of version 1.0.0 then also read it as an ordinary transfer. */
+/* The shipment precedes the disputed event, unless the sender's own work is later. */
 static int64_t choose_time(const struct dispute *d)
 {
-	const struct life *theirs = d->life;
-	const struct life_input *last = dispute_last_work(d)->input;
-	const bool is_claim = dispute_kind(d) == DISPUTE_DEVICE;
-	int64_t ms = time_before(d->line->input->event);
-	for (const struct life_line *l = theirs->line; l < theirs->line + theirs->line_count; l++) {
-		const bool is_theirs = is_claim ? line_counts(l)
-						: (l->notes & NOTE_NOT_KEEPER)
-							  && order_compare(l->input, last) > 0;
-		if (is_theirs && time_before(l->input->event) < ms)
-			ms = time_before(l->input->event);
-	}
-	return ms > last->event->time_ms ? ms : last->event->time_ms;
+	const int64_t work_ms = dispute_last_work(d)->input->event->time_ms;
+	const int64_t ms = time_before(d->line->input->event);
+	return ms > work_ms ? ms : work_ms;
 }
 
 /* Unless the sender has stated that the ownership has changed, only the possession is recorded. */

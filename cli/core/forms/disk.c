@@ -21,14 +21,6 @@ static bool is_choice(const struct disk_entry *d)
 	return d->data != DATA_DESTROYED || is_inside;
 }
 
-/* Returns the placeholder with which the disk was removed, or NULL. */
-static const char *find_placeholder(const struct disk_entry *d)
-{
-	if (d->opened && medium_is_other_disk(event_medium(d->opened->event)))
-		return event_placeholder(d->opened->event);
-	return d->place == DISK_REMOVED ? event_placeholder(d->moved_by->event) : NULL;
-}
-
 static bool has_number(const struct life_input *at, unsigned position)
 {
 	struct fact fact[FACTS_MAX];
@@ -67,8 +59,6 @@ static struct form_disk make_choice(const struct life *l, const struct disk_entr
 		hex_write(choice.entry, d->opened->event->id.data, EVENT_ID_SIZE);
 	if (d->opened && medium_is_other_disk(event_medium(d->opened->event)))
 		choice.is_original = false;
-	const char *wwn = find_placeholder(d);
-	snprintf(choice.placeholder, sizeof choice.placeholder, "%s", wwn ? wwn : "");
 	if (!d->type && !d->serial)
 		choice.type = TRAC__MEDIUM_TYPE__MEDIUM_OTHER;
 	return choice;
@@ -105,24 +95,11 @@ bool form_names_disk(const struct fields *event)
 	       || fields_value(event, "medium.original") || fields_value(event, "medium.entry");
 }
 
-int form_add_placeholder(struct form *form, const char *prefix, const struct form_disk *d,
-			 struct fault *f)
+int form_mark_other_disk(struct form *form, struct fault *f)
 {
 	char wwn[TEXT_MAX + 1];
-	const uint64_t seed = d ? hash_text(d->entry) + d->position : hash_text(form->query);
-	wwn_write_placeholder(prefix, seed + form->known.mark, wwn);
+	wwn_write_other_disk(hash_text(form->query) + form->known.mark, wwn);
 	return add_absent(&form->event, "medium.wwn", wwn, f);
-}
-
-/* See WWN_PLACEHOLDER. Later events about the disk repeat the placeholder of its removal. */
-static int cite_placeholder(struct form *form, const struct form_disk *d, struct fault *f)
-{
-	const bool is_removal = form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED;
-	if (*d->placeholder)
-		return add_absent(&form->event, "medium.wwn", d->placeholder, f);
-	if (fields_value(&form->event, "medium.serial") || (!is_removal && d->place == DISK_INSIDE))
-		return 0;
-	return form_add_placeholder(form, WWN_PLACEHOLDER, d, f);
 }
 
 int form_cite_entry(struct form *form, const struct form_disk *d, struct fault *f)
@@ -159,8 +136,6 @@ int form_cite_disk(struct form *form, const struct form_disk *d, struct fault *f
 		if (d->place == DISK_INSIDE
 		    || !(state_has_left(form->known.status.state) || form_is_elsewhere(form)))
 			return 0;
-	} else if (cite_placeholder(form, d, f) < 0) {
-		return -1;
 	}
 	return form_cite_entry(form, d, f);
 }

@@ -88,15 +88,6 @@ bool form_needs_disk(const struct form *form, const char *field)
 	return form_must_ask(form, form_disk_ask(form, field));
 }
 
-bool form_script_needs_disk(const struct form *form, const char *field)
-{
-	const struct form_storage *storage = &form->known.storage;
-	unsigned numbered = 0;
-	for (unsigned i = 0; i < storage->disks; i++)
-		numbered += !storage->disk[i].is_unnamed && storage->disk[i].place != DISK_REMOVED;
-	return form_disk_ask(form, field) == DISK_ASK_WHICH && numbered > 1;
-}
-
 const char *form_disk_question(enum disk_ask ask)
 {
 	static const char *const question[] = {
@@ -293,19 +284,13 @@ static void join_answer(const struct form *form, const char *choice, const char 
 int form_read_disk(const struct form *form, enum disk_ask ask, const char *line,
 		   char out[FORM_LINE_MAX + 1], struct fault *f)
 {
-	const struct form_storage *storage = &form->known.storage;
 	const size_t digits = strspn(line, "0123456789");
 	const bool has_position = digits && digits <= 3 && (!line[digits] || line[digits] == ' ');
 	const char *scanned = has_position ? line + digits + strspn(line + digits, " ") : line;
 	struct disk_choice choice = { .value = "" };
 	bool is_yes;
-	if (!has_position && value_yes("", line, &is_yes, &(struct fault){ 0 }) == 0) {
-		/* Released versions asked to confirm the number of the only disk. */
-		if (!is_yes || storage->disks != 1 || storage->disk->is_unnamed
-		    || ask == DISK_ASK_IN)
-			return form_refuse_disk(form, ask, f);
-		scanned = storage->disk->serial;
-	}
+	if (!has_position && value_yes("", line, &is_yes, &(struct fault){ 0 }) == 0)
+		return form_refuse_disk(form, ask, f);
 	if (has_position
 	    && (!form_must_ask(form, ask)
 		|| !form_disk_choice(form, ask, (unsigned)strtoul(line, NULL, 10) - 1, &choice)))
@@ -315,7 +300,7 @@ int form_read_disk(const struct form *form, enum disk_ask ask, const char *line,
 		return fault_set(f, FAULT_INPUT,
 				 "%1s cannot apply to several devices. Record each one separately",
 				 "medium.serial");
-	if (!has_position && !form->is_script && needs_choice(form, ask, scanned))
+	if (!has_position && needs_choice(form, ask, scanned))
 		return fault_set(f, FAULT_INPUT,
 				 "no listed disk has this serial number. Type the disk's number in "
 				 "the list and a space, then scan it again");
@@ -437,11 +422,7 @@ static int answer_own_disk(struct form *form, enum disk_ask ask, struct disk_ans
 	if (a.disk)
 		return form_cite_disk(form, a.disk, f);
 	if (ask == DISK_ASK_OUT && a.general && !strcmp(a.general, DISK_ANOTHER))
-		return form_add_placeholder(form, WWN_OTHER_DISK, NULL, f);
-	/* The removal of a change needs a placeholder for the versions before 1.5.0. */
-	if (form->changes_disk && !a.general && !*a.serial && form->known.storage.disks
-	    && !form_must_ask(form, ask))
-		return form_add_placeholder(form, WWN_PLACEHOLDER, form->known.storage.disk, f);
+		return form_mark_other_disk(form, f);
 	return 0;
 }
 

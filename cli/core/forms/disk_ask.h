@@ -37,8 +37,6 @@ enum disk_ask form_disk_ask(const struct form *form, const char *field);
 bool form_must_ask(const struct form *form, enum disk_ask ask);
 /* The same for the question that a field answers. */
 bool form_needs_disk(const struct form *form, const char *field);
-/* Like form_needs_disk(), but true only where released versions refused a script too. */
-bool form_script_needs_disk(const struct form *form, const char *field);
 /* Returns the untranslated question. */
 const char *form_disk_question(enum disk_ask ask);
 /* Sets the fault for a missing answer, and returns -1. */
@@ -62,7 +60,7 @@ int form_refuse_unlisted_disk(const struct form *form, const char *answer, struc
 
 /* --- reading an answer --- */
 
-/* Reads a line at a terminal: a position in the list, a serial number, or both. */
+/* Reads a line of a dialogue: a position in the list, a serial number, or both. */
 int form_read_disk(const struct form *form, enum disk_ask ask, const char *line,
 		   char out[FORM_LINE_MAX + 1], struct fault *f);
 /* A page has a field for the choice, and this one for the serial number. */

@@ -33,7 +33,6 @@ struct form {
 	char commune[COMMUNE_SIZE + 1]; /* of the workshop; may be empty */
 	const struct fields *always;    /* borrowed; every event gets these fields */
 	unsigned device_count;          /* the answers apply to this many devices */
-	bool is_script;                 /* the answers come from a pipe */
 
 	char department[4];
 	char typed[TEXT_MAX + 1];   /* the identifier as it was typed */
@@ -154,9 +153,8 @@ bool form_names_disk(const struct fields *event);
 int form_cite_disk(struct form *form, const struct form_disk *d, struct fault *f);
 /* Adds only the citation, which form_cite_disk() omits if the serial number is enough. */
 int form_cite_entry(struct form *form, const struct form_disk *d, struct fault *f);
-/* Adds a placeholder WWN with this prefix. `d` is NULL for a disk that is not listed. */
-int form_add_placeholder(struct form *form, const char *prefix, const struct form_disk *d,
-			 struct fault *f);
+/* States that the disk of a removal is none of those recorded so far. */
+int form_mark_other_disk(struct form *form, struct fault *f);
 /* Adds the type of the listed disk that form->event names, unless the event has a type. */
 int form_add_disk_type(struct form *form, struct fault *f);
 /* Copies the fields that all events of one action share: the device, the date and the place. */

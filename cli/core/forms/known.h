@@ -25,7 +25,6 @@ struct form_disk {
 	bool is_original;
 	char entry[2 * EVENT_ID_SIZE + 1];
 	unsigned position;
-	char placeholder[32];
 };
 
 struct form_storage {

@@ -46,7 +46,6 @@ void search_inside(const char *home, const char *text, struct search_inside *s)
 		Trac__Reply *r = s->found.n_value < SEARCH_VALUES_MAX
 					 ? client_ask(&client, &request, &ignored)
 					 : NULL;
-		/* An older tracd refuses this search. */
 		if (!r || reply_refused(r, TRAC__REPLY__BODY_SEARCH, &ignored)) {
 			unpack_free(r);
 			break;
@@ -120,7 +119,6 @@ void search_words(const char *home, const char *text, struct search_inside *s)
 		return;
 	}
 	for (unsigned part = 0; part == 0 || (q.has_log && !s->found.more); part++) {
-		/* An older tracd refuses this request. */
 		Trac__Reply *r = client_ask(&client, &request, &ignored);
 		const bool good = r && !reply_refused(r, TRAC__REPLY__BODY_WORDS, &ignored);
 		if (good)

@@ -43,11 +43,9 @@ int erase_files_cut(struct erase_files *e, struct fault *f);
 void erase_files_clear(struct erase_files *e);
 json_t *erase_files_json(const struct erase_files *e);
 
-/* The number of readable copies of private data (store/private/copies.h) that contain the name. */
-unsigned erase_copies_count(const char *home, const char *name);
-bool erase_copies_has_backup(const char *home);
-/* Removes the backup of the migration, and overwrites the name in damaged files where it can. */
-int erase_copies(const char *home, const char *name, struct fault *f);
+/* Returns the number of damaged originals (store/private/copies.h) that contain the name. With
+ * `cut`, overwrites it where that is possible. */
+unsigned erase_copies(const char *home, const char *name, bool cut);
 
 /* Calls parties_find_spellings() for an entry of the address book. */
 int erase_find_spellings(const char *home, const char *code, json_t *out, struct fault *f);

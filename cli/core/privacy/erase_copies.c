@@ -30,12 +30,12 @@ static unsigned search_file(int fd, size_t size)
 	return count;
 }
 
-/* Skips the copy of the store: its events are also in the log, which tracd searches. Other members
- * of the group can write here, so a link is never followed. */
+/* Other members of the group can write here, so a link is never followed. */
 static int visit_file(const char *path, const struct stat *listed, int type, struct FTW *at)
 {
 	struct stat s;
-	if (type != FTW_F || !S_ISREG(listed->st_mode) || !strcmp(path + at->base, "data.mdb"))
+	(void)at;
+	if (type != FTW_F || !S_ISREG(listed->st_mode))
 		return 0;
 	const int fd = open(path,
 			    (walk.cut ? O_RDWR : O_RDONLY) | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
@@ -47,31 +47,11 @@ static int visit_file(const char *path, const struct stat *listed, int type, str
 	return 0;
 }
 
-static unsigned search_directory(const char *home, const char *directory, const char *name,
-				 bool cut)
+unsigned erase_copies(const char *home, const char *name, bool cut)
 {
 	char path[PATH_MAX];
-	snprintf(path, sizeof path, "%s/%s", home, directory);
+	snprintf(path, sizeof path, "%s/" COPIES_DAMAGED, home);
 	walk = (struct walk){ name, cut, 0 };
 	nftw(path, visit_file, 4, FTW_PHYS);
 	return walk.files;
-}
-
-unsigned erase_copies_count(const char *home, const char *name)
-{
-	return search_directory(home, COPIES_BEFORE, name, false)
-	       + search_directory(home, COPIES_DAMAGED, name, false);
-}
-
-bool erase_copies_has_backup(const char *home)
-{
-	char path[PATH_MAX];
-	snprintf(path, sizeof path, "%s/" COPIES_BEFORE, home);
-	return access(path, F_OK) == 0;
-}
-
-int erase_copies(const char *home, const char *name, struct fault *f)
-{
-	search_directory(home, COPIES_DAMAGED, name, true);
-	return copies_remove_before(home, f);
 }

@@ -333,9 +333,10 @@ static int look_address_book(struct erase_files *e, bool cut, struct fault *f)
 
 static int look_copies(struct erase_files *e, bool cut, struct fault *f)
 {
-	if (cut)
-		return erase_copies(e->home, e->name, f);
-	e->copies = erase_copies_count(e->home, e->name);
+	const unsigned count = erase_copies(e->home, e->name, cut);
+	(void)f;
+	if (!cut)
+		e->copies = count;
 	return 0;
 }
 
@@ -368,7 +369,7 @@ static const struct {
 	int (*look)(struct erase_files *e, bool cut, struct fault *f);
 } places[] = {
 	{ "attachments/*", look_attachments },
-	{ "bench/before-database/* bench/damaged/*", look_copies },
+	{ "bench/damaged/*", look_copies },
 	{ "bench/private.db", look_address_book },
 	{ "bench/private.db", look_requests },
 	{ "bench/private.db", look_recipients },

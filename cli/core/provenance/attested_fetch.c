@@ -14,7 +14,7 @@
 #define PAUSE_FIRST_MS 100
 #define WAIT_MS 5000
 
-/* NULL: tracd is too old for this request, or there is no memory. */
+/* NULL: tracd has refused, or there is no memory. */
 static Trac__Reply *ask(const struct view *v, const struct claim *claim)
 {
 	const struct opened_bundle *b = &v->bundle;

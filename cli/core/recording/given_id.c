@@ -80,7 +80,7 @@ int given_id_of_reference(struct batch *b, const char *field, const char *refere
 /* Returns true if the text is the user's own id of an earlier event. */
 static bool find_own_id(struct batch *b, const char *text, uint8_t id[EVENT_ID_SIZE])
 {
-	struct fault ignored; /* an older tracd has no such ids */
+	struct fault ignored;
 	return hash_text_id(b, text, id, &ignored) == 0 && is_earlier_event(b, id);
 }
 

@@ -175,9 +175,7 @@ bool warnings_may_dispute(const struct kind *k)
 void warnings_add_reason(struct warnings *w, const struct device_status *device,
 			 Trac__ReturnReason reason)
 {
-	/* Programs for released versions give the older reasons for any return. */
-	if ((reason != TRAC__RETURN_REASON__DONATED_BACK && reason < TRAC__RETURN_REASON__FOUND)
-	    || status_fits_return(device, reason))
+	if (!reason || !state_has_left(device->state) || status_fits_return(device, reason))
 		return;
 	if (device->state == STATE_LOST)
 		w->text[WARNING_WRONG_REASON] =

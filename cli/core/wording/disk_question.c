@@ -187,7 +187,7 @@ static const struct life_line *state_other_disk(const struct life_line *removal,
 	char wwn[TEXT_MAX + 1];
 	if (medium_wwn(event_medium(e)) || e->id.len != EVENT_ID_SIZE)
 		return NULL;
-	wwn_write_placeholder(WWN_OTHER_DISK, get_u64(e->id.data + EVENT_ID_SIZE - 8), wwn);
+	wwn_write_other_disk(get_u64(e->id.data + EVENT_ID_SIZE - 8), wwn);
 	add_change(out, "medium.wwn", wwn);
 	return removal;
 }

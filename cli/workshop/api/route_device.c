@@ -42,7 +42,7 @@ static void leave_out_people(json_t *events)
 
 static json_t *history_json(struct view *v)
 {
-	/* A new network and older versions record households in the log. */
+	/* Earlier releases recorded households in the log. */
 	for (unsigned i = 0; i < v->count; i++)
 		recipient_hide(v->event[i], STAYS_HOUSEHOLD);
 	json_t *history = view_json(v), *devices = json_object_get(history, "devices");

@@ -231,7 +231,7 @@ int proof_shape_read(struct proof_shape *s, struct span document, struct fault *
 				"the data stored after the last page of the PDF is damaged. Ask "
 				"the sender for the file again");
 	}
-	/* The list of a receipt's devices is only for older versions. */
+	/* Releases up to 1.6.0 also listed the devices of a receipt. */
 	if (s->frame.choice.receipt)
 		s->frame.choice.device_count = 0;
 	const char *words = strstr(s->version, " words ");

@@ -200,11 +200,10 @@ static int shared_tell(struct import *i, const struct import_file *file, const c
 			    "b.value", serial, "direction", "split", NULL);
 	if (rc == 0)
 		rc = import_id(i, what, NULL, 0, &(struct found_time){ .known = false }, id, f);
-	if (rc == 0 && import_add(i, &l, id, f) == 0)
-		batch_send(&i->batch, f);
+	if (rc == 0)
+		rc = import_add(i, &l, id, f);
 	fields_clear(&l);
-	/* an older tracd refuses it: this import knows it all the same */
-	return rc < 0 || i->batch.client.fd < 0 ? -1 : 0;
+	return rc < 0 ? -1 : batch_send(&i->batch, f);
 }
 
 static const struct shared *shared_find(const struct import *i, const struct report_disk *disk)

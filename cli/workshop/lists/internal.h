@@ -68,7 +68,6 @@ struct list_reading {
 /* The register under which answers are remembered. */
 struct list_identity {
 	char id[17];      /* the hash of the titles that it had at first */
-	bool is_known;    /* Its answers are stored under that id. */
 	bool is_released; /* 1.3.0 or 1.4.0 imported it, and stored answers for all lists. */
 };
 
@@ -131,7 +130,6 @@ struct list_plan {
 	struct list list;
 	struct list_reading reading;
 	struct list_identity identity;
-	bool is_trial; /* All doubts are waived, to see whether the list adds anything. */
 	struct list_findings found;
 	json_t *questions;
 	unsigned open;        /* the number of open questions */

@@ -195,8 +195,7 @@ static void identify(struct list_plan *plan, const char *key, struct buffer *tex
 	char line[64] = "";
 	if (recall(db, SAVED_READING, key, text))
 		snprintf(line, sizeof line, "%.*s", (int)text->used, (const char *)text->data);
-	self->is_known = sscanf(line, ID_MARK "%16[0-9a-f]", self->id) == 1;
-	if (self->is_known) {
+	if (sscanf(line, ID_MARK "%16[0-9a-f]", self->id) == 1) {
 		self->is_released = strstr(line, RELEASED "\n") != NULL;
 	} else {
 		list_hash_titles(&plan->list, self->id);

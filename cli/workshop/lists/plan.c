@@ -260,18 +260,14 @@ static int plan_events(struct list_plan *plan, struct fault *f)
 	return 0;
 }
 
-/* A script reads hidden rows with a warning, as released versions did. */
 static void ask_hidden(struct list_plan *plan)
 {
-	const char *answer = plan_setting(plan, MAP_HIDDEN);
 	if (plan->list.hidden)
 		question_add(plan, (struct list_question){
-					   MAP_HIDDEN, NEED_PERSON,
+					   MAP_HIDDEN, NEED_ANSWER,
 					   _("Rows that are hidden in the spreadsheet"),
 					   .choices = choices_of("skip", _("left out"), "read",
 								 _("read like the others"), NULL),
-					   .answer = answer || plan->request->is_attended ? answer
-											  : "read",
 					   .count = plan->list.hidden });
 }
 
@@ -307,14 +303,12 @@ static int plan_list(struct list_plan *plan, struct fault *f)
 	return plan->open ? 0 : plan_events(plan, f);
 }
 
-static int make_plan(const struct lists_request *q, bool is_trial, struct list_plan **out,
-		     struct fault *f)
+int lists_plan(const struct lists_request *q, struct list_plan **out, struct fault *f)
 {
 	struct list_plan *plan = *out = calloc(1, sizeof *plan);
 	if (!plan)
 		return fault_set(f, FAULT_IO, "no memory");
 	plan->request = q;
-	plan->is_trial = is_trial;
 	plan->option = q->options;
 	plan->batch = q->batch;
 	plan->questions = json_array();
@@ -329,27 +323,6 @@ static int make_plan(const struct lists_request *q, bool is_trial, struct list_p
 	if (rc == 0 && !plan->open && !q->name_in_folder)
 		preview_warn_of_unused_lines(plan);
 	return rc < 0 && f->code != FAULT_UNAVAILABLE ? name_list(q, f) : rc;
-}
-
-/* A script may repeat a list that a released version recorded without these questions. Once its
- * answers are stored, a new question means that the list has changed. */
-int lists_plan(const struct lists_request *q, struct list_plan **out, struct fault *f)
-{
-	const int rc = make_plan(q, false, out, f);
-	struct list_plan *plan = *out, *trial = NULL;
-	if (rc < 0 || !plan || !plan->open || !plan->history || q->is_attended
-	    || plan->identity.is_known)
-		return rc;
-	const bool adds_nothing = make_plan(q, true, &trial, &(struct fault){ 0 }) == 0
-				  && trial->history && !trial->open && !trial->count.bad
-				  && !register_has_changes(trial->history);
-	if (adds_nothing)
-		fault_set(plan_warning(trial), FAULT_INPUT,
-			  "the list is recorded already, but has open questions. Import it in a "
-			  "terminal to answer them");
-	*out = adds_nothing ? trial : plan;
-	lists_free(adds_nothing ? plan : trial);
-	return 0;
 }
 
 void lists_free(struct list_plan *plan)
@@ -424,7 +397,7 @@ int lists_apply(struct list_plan *plan, struct fault *f)
 		types_store(plan);
 	if (plan->reading.is_recorded)
 		return types_correct(plan, f);
-	if (!q->is_dry_run && !q->name_in_folder && !plan->is_trial)
+	if (!q->is_dry_run && !q->name_in_folder)
 		memory_store(plan);
 	if (plan->history)
 		return q->is_dry_run ? 0 : register_apply(plan->history, f);

@@ -191,9 +191,6 @@ const char *question_add(struct list_plan *plan, struct list_question q)
 	const char *line = plan_setting(plan, q.key);
 	line = line ? line : fields_value(&plan->map.fixed, q.key);
 	q.answer = q.answer ? q.answer : line;
-	/* Version 1.3.0 left out the steps that have no date. */
-	if (plan->is_trial && !strcmp(q.key, MAP_UNDATED))
-		q.need = NEED_PERSON;
 	/* A mistyped answer leaves its question open. */
 	if (line && *line && q.choices && !find_label(q.choices, line)
 	    && plan_setting(plan, q.key)) {
@@ -243,8 +240,7 @@ void doubt_column(struct list_plan *plan, unsigned at, enum question_need need, 
 {
 	struct column_doubt *d = &plan->reading.doubt[at];
 	struct buffer name = { .max = CSV_ROW_MAX };
-	const bool is_waived = plan->is_trial
-			       || (need == NEED_PERSON && !plan->request->is_attended);
+	const bool is_waived = need == NEED_PERSON && !plan->request->is_attended;
 	column_write_name(&plan->list, &plan->list.column[at], &name);
 	const char *title = text_end(&name);
 	fault_set(is_waived ? plan_warning(plan) : question_refusal(plan), FAULT_INPUT,

@@ -336,7 +336,7 @@ static const char *propose_word(const struct register_import *r, const struct su
 	    && (list_has(l, "status") || list_has(l, "left_on") || list_has(l, "sold_on")
 		|| list_has(l, "given_on")))
 		return "stock";
-	if (!word || r->plan->is_trial || s == &subjects[DONOR]
+	if (!word || s == &subjects[DONOR]
 	    || (s == &subjects[RESULT] && strcmp(word, "success") != 0))
 		return word;
 	return has_reservation(s, cell) ? NULL : word;
@@ -517,8 +517,8 @@ static int take_released_answer(const struct register_import *r, json_t *entry,
 		return 0;
 	const char *word = recall(r, s, memory_hash_key(key, hex));
 	/* An answer that makes « Effacé: Non » a success was probably about another list. */
-	if (word && !r->plan->is_trial && !strcmp(word, "success") && !means(entry, "")
-	    && !means(entry, word) && title_in_register(text_in(entry, "column"), false))
+	if (word && !strcmp(word, "success") && !means(entry, "") && !means(entry, word)
+	    && title_in_register(text_in(entry, "column"), false))
 		json_object_del(entry, "word");
 	else if (word)
 		set_answer(entry, word);
@@ -556,7 +556,7 @@ static void doubt_cross(const struct register_import *r, const struct subject *s
 	json_t *cross = find_entry(r, s->field, "x"), *entry;
 	const char *name;
 	bool has_yes = false, has_sign = false, has_no = false;
-	if (!cross || has_flag(cross, "is_answer") || r->plan->is_trial)
+	if (!cross || has_flag(cross, "is_answer"))
 		return;
 	json_object_foreach(r->meanings, name, entry)
 	{
@@ -606,8 +606,7 @@ static int apply_remark(struct register_import *r, json_t *entry, struct registe
 	const bool skips_dates = means(entry, "")
 				 && plan_setting_is(r->plan, MAP_WIPE_DATE, "unknown");
 	const bool is_result = number_in(entry, "remark") == REMARK_DENIAL
-				       ? !r->plan->is_trial || !means(entry, "")
-				       : !means(entry, "") && !means(entry, "success");
+			       || (!means(entry, "") && !means(entry, "success"));
 	for (size_t k = json_array_size(lines); k-- > 0;) {
 		struct fields *cells =
 			&by_line[json_integer_value(json_array_get(lines, k))]->cells;
@@ -715,8 +714,6 @@ int register_settle_values(struct register_import *r, struct fault *f)
 		warn_of_remarks(r, REMARK_PLAIN, by_line);
 		warn_of_remarks(r, REMARK_FAILURE, by_line);
 	}
-	if (rc == 0 && r->plan->is_trial)
-		warn_of_remarks(r, REMARK_DENIAL, by_line);
 	warn_of_recipients(r);
 	free(by_line);
 	return rc;
@@ -834,8 +831,7 @@ static void mark_optional_remarks(const struct register_import *r)
 	json_object_foreach(r->meanings, name, entry)
 	{
 		const uint64_t kind = number_in(entry, "remark");
-		if (kind == REMARK_FAILURE || (kind == REMARK_PLAIN && !asks_plain)
-		    || (kind == REMARK_DENIAL && r->plan->is_trial))
+		if (kind == REMARK_FAILURE || (kind == REMARK_PLAIN && !asks_plain))
 			json_object_set_new(entry, "is_optional", json_true());
 	}
 }

@@ -102,11 +102,7 @@ static void find_left_out(const struct list *l, struct doubts *out)
 		fault_set(next(out), FAULT_INPUT,
 			  "rows hidden by a filter in the spreadsheet, which are left out: %u",
 			  l->hidden);
-	else if (l->hidden && !l->map->subject && !fields_value(&l->map->settings, MAP_HIDDEN))
-		fault_set(next(out), FAULT_INPUT,
-			  "rows hidden by a filter in the spreadsheet, which are also imported: %u. To "
-			  "leave them out, write hidden=skip in a file for --map", l->hidden);
-	else if (l->hidden)
+	else if (l->hidden && (l->map->subject || fields_value(&l->map->settings, MAP_HIDDEN)))
 		fault_set(next(out), FAULT_INPUT, "rows hidden by a filter in the spreadsheet, "
 						  "which are also imported: %u",
 			  l->hidden);

@@ -1,9 +1,7 @@
 #!/usr/bin/env bash
 # A hub is invited, and invites workshops of its region, also while the authority is offline.
-# Released nodes follow the resulting member log.
 # area: admission
 # cost: light
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -59,17 +57,3 @@ wait_for 60 "gamma is admitted without a further command" shows authority 5CG845
 if member_is delta true; then fail "a revoked invitation was admitted"; fi
 assert_json '[.invitations[] | select(.name == "gamma") | .state] == ["used", "obsolete"]' \
 	trac toulouse invite --list --json
-
-need_released
-for i in "${!released[@]}"; do
-	say "released version $i follows the member log"
-	BIN=${released[i]} trac "old$i" init workshop --authority "$VKEY" --name "old$i" \
-		--peer "$JOIN" >/dev/null
-	BIN=${released[i]} trac "old$i" member request -o "$WORK/request" >/dev/null
-	trac authority member admit "$WORK/request" >/dev/null
-	BIN=${released[i]} start "old$i"
-	BIN=${released[i]} wait_for 30 "old$i lists all members" json_matches \
-		"[.members[].name] | contains([\"toulouse\", \"beta\", \"gamma\", \"old$i\"])" \
-		trac "old$i" members --json
-	stop "old$i"
-done

@@ -24,7 +24,7 @@ cursor_now() { curl -sS "${auth[@]}" "$API/events?after=now" | jq -r .cursor; }
 make_authority
 make_node workshop alpha --commune 31555
 make_node workshop beta --commune 31555
-older alpha # keeps all logs
+keep_all_logs alpha # keeps all logs
 start alpha
 start beta
 start_api alpha

@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 
 make_authority
 make_node workshop alpha --commune 31555
-older alpha # keeps all logs, so that all indicators can be asked
+keep_all_logs alpha # keeps all logs, so that all indicators can be asked
 start alpha
 start_api alpha
 api_python alpha tests/net/api/privacy.py

@@ -168,7 +168,7 @@ trac alpha log export "$WORK/site" --log alpha >/dev/null
 	    while data:
 	        size = int.from_bytes(data[:2], 'big')
 	        entry, data = data[2:2 + size], data[2 + size:]
-	        assert entry[-18:-15] == b'\x5a\x10\x04', entry  # The last byte is GREETING_LEVEL.
+	        assert entry[-18:-15] == b'\x5a\x10\x05', entry  # The last byte is GREETING_LEVEL.
 	        salts.append(entry[-15:])
 	assert len(salts) > 3 and len(set(salts)) == len(salts), salts
 END

@@ -3,7 +3,6 @@
 # events and private data of the journal, and the next backup may replace it.
 # area: backup
 # cost: light
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${SMALL_DISK:-}" ]; then
@@ -54,19 +53,15 @@ rm -f "$WORK/$shop/bench/private.db-shm"
 mount -o remount,bind,ro "$WORK/disk"
 backs_up 3
 
-say "the backup is restored, also by the last release, and its recipients can be erased"
-need_released
-for programs in "$BIN" "${release[1.2.0]}"; do
-	rm -rf "$WORK"/copy*
-	BIN=$programs trac copy restore --from "$WORK/backup" --keys "$WORK/$shop/keys" >/dev/null
-	BIN=$programs start copy
-	has_once copy 5CG1000002 "Paul Morel"
-	has_once copy 5CG1000003 "Lea Roux"
-	exits 0 trac copy privacy erase --name "Lea Roux" --yes
-	stop copy
-	BIN=$programs start copy
-	! prints Roux trac copy household 5CG1000003 || fail "the name is back"
-	stop copy
-done
+say "the backup is restored, and its recipients can be erased"
+trac copy restore --from "$WORK/backup" --keys "$WORK/$shop/keys" >/dev/null
+start copy
+has_once copy 5CG1000002 "Paul Morel"
+has_once copy 5CG1000003 "Lea Roux"
+exits 0 trac copy privacy erase --name "Lea Roux" --yes
+stop copy
+start copy
+! prints Roux trac copy household 5CG1000003 || fail "the name is back"
+stop copy
 check_all
 umount -l "$WORK/disk"

@@ -3,20 +3,17 @@
 # backup of version 1.5.0, which contains the invitations.
 # area: backup
 # cost: light sanitized
-# releases: 1.5.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/admission/invitations.bash
 . tests/net/admission/invitations.bash
-need_released
 
-make_authority
-revoked=$(invite authority shop --commune 31555)
-used=$(invite authority alpha --commune 31555)
+open_stored invitations 1.5.0
+start authority
+revoked=$(<"$WORK/shop.invitation") used=$(<"$WORK/alpha.invitation")
 exits 0 trac authority backup "$WORK/new"
-exits 0 "${release[1.5.0]}/trac" --home "$WORK/authority" backup "$WORK/old"
 says invitations/ tar -tf "$WORK/old/home.tar.gz"
 ! prints invitations/ tar -tf "$WORK/new/home.tar.gz" || fail "the backup contains invitations"
 exits 0 trac authority invite --revoke shop

@@ -4,7 +4,6 @@
 # beneficiaries are is in none, as trac forget must be able to destroy that.
 # area: backup
 # cost: heavy
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -155,36 +154,7 @@ wait_for 30 "its log comes back" trac alpha show 5CG8301XYZ
 wait_for 30 "it publishes again" field_is alpha quarantine false
 stop alpha
 
-say "a sealed file of a released version brings back what it holds: first no settings, then no people"
-need_released
-for trac in "${released[@]/%//trac}"; do
-	"$trac" help backup | grep -q '^ *--keys' || continue
-	rm -rf "$WORK/old" "$WORK/back"
-	# as the first start after a downgrade does
-	"$trac" --home "$WORK/lost" store check --rebuild >/dev/null
-	"$trac" --home "$WORK/lost" backup "$WORK/old" "${sealed[@]}" >/dev/null
-	if [[ $trac != "${release[0.1.0]:-}/trac" && $trac != "${release[0.2.0]:-}/trac" ]]; then
-		told "To start the node, run" trac back restore --keys "$WORK/old" --passphrase-file "$WORDS"
-		diff -r "$WORK/lost/keys" "$WORK/back/keys" || fail "the keys differ"
-		diff "$WORK/lost/tracd.conf" "$WORK/back/tracd.conf" || fail "the settings differ"
-		rm -r "$WORK/back"
-		continue
-	fi
-	refused "If you have removed all these people with trac privacy forget" \
-		trac alpha backup "$WORK/old" "${sealed[@]}"
-	told "again with trac privacy forget TOKEN" \
-		trac back restore --from "$WORK/old" --passphrase-file "$WORDS"
-	diff -r "$WORK/lost/private" "$WORK/back/private" || fail "what concerns beneficiaries differs"
-	rm -r "$WORK/back"
-	refused "does not identify its node" trac back restore --keys "$WORK/old/keys.sealed" \
-		--passphrase-file "$WORDS"
-	told "To start the node, run" trac back restore workshop --keys "$WORK/old" --name alpha \
-		--commune 31555 --authority "$VKEY" --peer "$JOIN" --passphrase-file "$WORDS"
-	diff -r "$WORK/lost/keys" "$WORK/back/keys" || fail "the keys differ"
-	rm -r "$WORK/back"
-done
-
-say "a backup with the files of the released version is one, too"
+say "a backup with only the logs is one, too"
 rm -r "$last/manifest" "$last/attachments" "$last/private.db" "$last/home.tar.gz" \
 	"$last/keys.sealed"
 rm -r "$WORK/alpha"

@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
 # A certificate for 2,000 devices fits in an e-mail, because its proof is compressed. A smaller one
-# keeps the form that released versions read. One that exceeds a limit is refused at once.
+# is not compressed. One that exceeds a limit is refused at once.
 # area: certificate
 # cost: heavy
-# releases: newest
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -65,12 +64,8 @@ is_refused_at_once "too many inventory numbers" --donor 21310555400017 --year 20
 large wipes 9000 | trac alpha record --quiet - &>/dev/null
 is_refused_at_once "more than 64 MiB" --lot WIPES --annex
 
-say "the last release verifies a smaller certificate, and a large one with its separate proof"
+say "a smaller certificate is not compressed"
 large serials 900 >"$WORK/serials"
 certify small --devices "$WORK/serials"
 ! grep -q "$NOTE" "$WORK/out" || fail "$(stat -c %s "$WORK/small.pdf") bytes were compressed"
-need_released
-exits 0 "${released[-1]}/trac" verify "$WORK/small.pdf" --authority "$VKEY"
-refused 74 "use --bundle" "${released[-1]}/trac" verify "$WORK/large.pdf" --authority "$VKEY"
-exits 0 "${released[-1]}/trac" verify "$WORK/large.pdf" --bundle "$WORK/large.proof" \
-	--authority "$VKEY"
+exits 0 verify "$WORK/small.pdf"

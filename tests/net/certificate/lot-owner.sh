@@ -3,12 +3,10 @@
 # certificates, exports, lists and actions, at a workshop and at a hub.
 # area: certificate
 # cost: light
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-need_released
 
 A=12345678200010 B=98765432400019 C=21310555400017 LOT=MAIRIE-7
 OF_A=5CG1000AAA OF_B=5CG7777BBB OF_C=5CG3333CCC OF_NOBODY=5CG4444DDD
@@ -50,7 +48,7 @@ prints_only() {
 make_authority
 for name in alpha beta gamma; do
 	make_node workshop $name --commune 31555
-	older $name
+	keep_all_logs $name
 	start $name
 done
 trac alpha record --quiet donation_announced donor_type=company donor=$A count=1 lot=$LOT
@@ -81,13 +79,6 @@ prints_only $OF_B authority lot $LOT --donor $B --all
 prints_only $OF_NOBODY authority export devices --lot $LOT --member gamma
 prints_only $OF_B authority export events --lot $LOT --donor $B
 ! grep $A "$WORK/out" || fail "the export has another donor's announcement"
-
-say "the last release verifies such a certificate, and its own still verifies"
-assert_json '.devices == 1' "${release[1.2.0]}/trac" verify "$WORK"/proof/*.pdf \
-	--authority "$VKEY" --json
-exits 0 "${release[1.2.0]}/trac" --home "$WORK/authority" certificate --lot $LOT --donor $A \
-	-o "$WORK/old"
-assert_json '.devices == 3' trac alpha verify "$WORK"/old/*.pdf --json
 
 say "a shipment under that name is received, and does not join the workshop's own lot"
 trac beta record --quiet transfer_sent $OF_B recipient=alpha nature=ownership
@@ -120,3 +111,7 @@ says 400 api /certificates "${POST[@]}" "{\"lot\": \"$LOT\"}"
 says 200 api /certificates "${POST[@]}" "{\"lot\": \"$LOT\", \"donor\": \"$C\"}"
 pdftotext "$WORK/answer" "$WORK/text"
 has_only $OF_C "$WORK/text"
+
+say "a certificate of 1.2.0, for which a lot was its name alone, still verifies"
+open_stored shared-lot 1.2.0
+assert_json '.devices == 2' trac nobody verify "$WORK"/old/*.pdf --authority "$VKEY" --json

@@ -2,7 +2,6 @@
 # A receipt and its certificate have the devices of one donor, and hide no bad news.
 # area: certificate
 # cost: light
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -87,8 +86,3 @@ for serial in 5CG9300MMM 5CG9400NNN; do
 	act received $serial 'a.person=Garage Exemple' "${from[@]/#/a.}" "${laptop[@]}"
 done
 assert_json '.arrived == 4 and .never_arrived == ["5CG9500PPP"]' proof --act "$ACT" --pending
-
-say "version 1.2.0 verifies the certificate of a receipt"
-need_released
-BIN=${release[1.2.0]} says "certificate: 1." trac none verify "$WORK/certificate.pdf" --authority "$VKEY"
-! text <"$WORK/out" | grep "another donor" || fail "the attestation is rejected"

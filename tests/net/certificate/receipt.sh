@@ -2,7 +2,6 @@
 # A receipt names missing devices, and has a secret link only if a hub serves its page.
 # area: certificate
 # cost: light sanitized
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -83,13 +82,3 @@ done
 says 429 curl -s -o /dev/null -w '%{http_code}\n' \
 	"$PUBLIC_PAGES/don/alpha/0000-0000-0000-[1000-1200]"
 check_all
-
-say "an older hub relays the event, but gets no link"
-need_released
-exits 0 trac authority member revoke hub --reason retired
-stop hub
-BIN=${release[1.2.0]} start_public_hub old
-wait_for 120 "alpha has the old hub's address" \
-	json_matches ".code | startswith(\"$PAGES\")" trac alpha label new --json
-assert_json '.link == null' receipt alpha --donor $DONOR
-wait_for 60 "the old hub has all events" knows_all old alpha

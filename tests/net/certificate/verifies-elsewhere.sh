@@ -2,7 +2,6 @@
 # A certificate prints names in other scripts, and verifies on a machine with other fonts.
 # area: certificate
 # cost: light
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -53,8 +52,3 @@ if [ -r /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ] && without_fonts true 
 else
 	say "missing: fonts-dejavu-core, or a mount namespace in which to hide the fonts"
 fi
-
-say "released versions do not call it forged"
-need_released
-certify "$NAME" "$BIN/trac"
-for old in "${released[@]}"; do not_called_forged "$old" "$PDF" "$VKEY"; done

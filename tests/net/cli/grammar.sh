@@ -69,7 +69,7 @@ done
 same 'export '{'devices --as csv','--format csv',--csv}
 same 'members '{--json,'--format json'}
 same 'stock '{'--older 30','-o 30'}
-same 'stock '{'--from 2026-02-01','--f 2026-02-01',from=2026-02-01}
+same 'stock '{'--from 2026-02-01','--fr 2026-02-01',from=2026-02-01}
 t report 2026 -o report.pdf --quiet
 exits 0 t verify report.pdf
 t report 2026 --format xlsx -o report --quiet

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# trac works with a later version of tracd whose replies have unknown fields:
-# after an upgrade, an older trac may still come first in PATH.
+# trac ignores unknown fields in the replies of tracd.
 # area: cli
 # cost: light sanitized
 set -euo pipefail
@@ -20,7 +19,4 @@ for verb in status peers members; do
 done
 grep -q '^authority is running' "$WORK/status" || fail "status: $(cat "$WORK/status")"
 grep -q '^authority' "$WORK/members" || fail "members: $(cat "$WORK/members")"
-trac later record --quiet --kind stocked serial=SERIAL0001 maker=HP place=shop date=2025-03-05 \
-	commune=31555
-field_is authority entries 1 || fail "what was recorded is not there"
 check_all

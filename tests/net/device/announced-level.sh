@@ -4,33 +4,16 @@
 # No other indicator changes.
 # area: device
 # cost: light
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+# shellcheck source=tests/net/device/announcements.bash
+. tests/net/device/announcements.bash
 exec </dev/null
 
-# refurbish SERIAL [FIELD=VALUE...]: records the arrival and an overwrite, and declares the device
-refurbish() {
-	tell $node "$1" 02 received donor=$DONOR donor_type=local_authority lot="${LOT:-L1}" "${@:2}"
-	wipe $node "$1" 03 success
-	tell $node "$1" 04 refurbished_declared
-}
-TERMS=(donor="$DONOR" donor_type=local_authority device_type=desktop sensitivity=classified)
-announce_one() { tell $node "$1" 01 donation_announced "${TERMS[@]}" count=1 "${@:2}"; }
-# announce_two ID DAY SERIAL SERIAL
-announce_two() {
-	trac $node record --quiet donation_announced "${TERMS[@]}" count=2 lot=L2 id="$1" \
-		date="2026-03-$2" announced="serial:$3:HP" announced="serial:$4"
-}
-# announce_lot ID LOT
-announce_lot() {
-	trac $node record --quiet donation_announced "${TERMS[@]}" count=9 lot="$2" id="$1" \
-		date=2026-03-01
-}
 correct() { trac $node record --quiet corrected target="$1" reason=incorrect_data "${@:2}"; }
 # are_ready COUNT: the stock, I28, and the history and the warnings of each device agree
 are_ready() {
@@ -105,20 +88,8 @@ are_ready 2
 
 say "release 1.2.0 has recorded the announcements and the arrivals"
 check_all
-need_released
 node=old
-BIN=${release[1.2.0]} trac old init standalone --name old --commune 31555 >/dev/null
-BIN=${release[1.2.0]} start old
-BIN=${release[1.2.0]} announce_one 5CG1111AAA
-BIN=${release[1.2.0]} announce_two list 01 8CC2222BBB CND3333CCC
-for serial in 5CG1111AAA 8CC2222BBB CND3333CCC PF4444DDDD; do
-	BIN=${release[1.2.0]} refurbish $serial
-done
-BIN=${release[1.2.0]} announce_one PF4444DDDD agreement=SIEG
-BIN=${release[1.2.0]} announce_lot whole L3
-LOT=L3 BIN=${release[1.2.0]} refurbish MXL5555EEE
-BIN=${release[1.2.0]} indicator_is old I28 5
-stop old
+open_stored announcements 1.2.0
 start old
 are_ready 0
 assert_json '.figures[0].numerator == 1' trac old indicators I01 --agreement SIEG --json

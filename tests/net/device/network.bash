@@ -27,6 +27,13 @@ network() {
 	WORKSHOPS=("$@")
 }
 
+# start_network WORKSHOP...: starts such a network from a fixture
+start_network() {
+	local name
+	for name in authority hub "$@"; do start "$name"; done
+	WORKSHOPS=("$@")
+}
+
 is_settled() {
 	local node
 	for node in hub "${WORKSHOPS[@]}"; do

@@ -2,7 +2,6 @@
 # Phones that version 1.2.0 could not evaluate count again after an upgrade.
 # area: device
 # cost: light
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -12,18 +11,8 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/device/phones.bash
 . tests/net/device/phones.bash
 exec </dev/null
-need_released
-old=${release[1.2.0]}
 
-BIN=$old trac shop init standalone --name shop --commune 31555 >/dev/null
-BIN=$old start shop
-BIN=$old phones shop $PLACEHOLDER 1 1
-BIN=$old reset shop "$(imei 1)"
-BIN=$old phones shop $PLACEHOLDER 2 70
-BIN=$old hand_over shop serial=$PLACEHOLDER maker=Wiko imei="$(imei 2)" &>/dev/null
-BIN=$old assert_json '.figures[0].numerator == 0' trac shop indicators I01 --json
-stop shop
-
+open_stored phones 1.2.0
 start shop
 wait_for 60 "the phones count" json_matches '.figures[0].numerator == 70' \
 	trac shop indicators I01 --json

@@ -1,22 +1,18 @@
 #!/usr/bin/env bash
-# A return offers the reasons that fit where the device was, and every version counts it once.
+# A return offers the reasons that fit where the device was, and it counts once.
 # area: device
 # cost: light
-# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-need_released
 LOST=5CG1000AA1 PARTNER=5CG2000BB2 SOLD=5CG3000CC3 LENT=5CG4000DD4
 HOUSEHOLD=(recipient_type=final_user public=low_income department=31)
 
 make_authority
 start_hubs hub
-stop hub
-BIN=${release[1.4.0]} start hub
 make_node workshop lac --commune 31555
 start lac
 enter_web lac
@@ -81,5 +77,5 @@ counts() {
 		trac "$1" indicators I01 I03t I08l I08u --json
 }
 counts lac || fail "the workshop: $(trac lac indicators I01 I03t I08l I08u)"
-BIN=${release[1.4.0]} wait_for 60 "the released hub counts each device once" counts hub
-BIN=${release[1.4.0]} assert_json '.devices[0].holder == "lac"' trac hub show $PARTNER --json
+wait_for 60 "the hub counts each device once" counts hub
+assert_json '.devices[0].holder == "lac"' trac hub show $PARTNER --json

@@ -42,9 +42,6 @@ event alpha stocked 5CG8600001 03-12T00:30 place=shop
 expect alpha '5CG8600003:received 5CG8600004:received 5CG8600002:identified 5CG8600001:stocked'
 expect alpha '5CG8600001:stocked' --stage stocked
 expect alpha '5CG8600001:stocked' --stage 'en stock'
-for stage in 'en atelier' 'en remise en état' reconditionné; do
-	trac alpha stock --stage "$stage" >/dev/null || fail "$stage is no stage any more"
-done
 expect alpha '5CG8600003:received 5CG8600001:stocked' --lot lycee-1
 expect alpha '5CG8600002:identified' --with-data
 expect alpha '5CG8600003:received' --limit 1

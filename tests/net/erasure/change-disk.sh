@@ -52,11 +52,6 @@ facts_are erased erased
 tasks_are '[]'
 certified 1
 
-say "the placeholder that released nodes need is not shown as the number of a disk"
-exits 0 trac lac certificate --donor "$DONOR" --year 2026 --annex -o "$WORK/annex.pdf"
-says 'Level, technique' pdftotext "$WORK/annex.pdf" -
-! grep NO-SN "$WORK/out" || fail "the certificate prints a placeholder"
-
 say "the workshop that has the old disk closes it, although the device is elsewhere"
 PC=5CG2000BB2
 arrive lac $PC 02

@@ -159,7 +159,7 @@ CASES = [
     ([LISTED], 'wiped', {}, '', ['data_erased']),
     ([], 'disk_removed', {}, '', ['medium_removed']),
     (['wiped'], 'disk_removed', {OUT: CAME_WITH}, 'old_disk=original',
-     ['medium_removed NO-SN- cited']),
+     ['medium_removed cited']),
     ([LISTED], 'disk_removed', {OUT: ("I don't know", '')}, 'old_disk=unknown', ['medium_removed']),
     ([LISTED], 'disk_changed', {OUT: ('OLD', ''), IN: NEW}, 'old_disk=OLD@ part=new',
      ['medium_removed OLD@', 'upgraded new']),
@@ -171,12 +171,12 @@ CASES = [
     (['wiped medium.serial=NEW@'], 'disk_changed', {OUT: ('another', 'OLD@'), IN: ('NEW', '')},
      'old_disk=another:OLD@ disk=NEW@', ['medium_removed OLD@ OTHER-', 'upgraded NEW@ used']),
     ([], 'upgraded', {OUT: ('no disk', ''), IN: NEW}, 'old_disk=none part=new', ['upgraded new']),
-    ([PULLED], 'upgraded', {IN: CAME_WITH}, 'disk=original', ['upgraded NO-SN- cited used']),
+    ([PULLED], 'upgraded', {IN: CAME_WITH}, 'disk=original', ['upgraded cited used']),
     ([], 'repaired', {OUT: ('no disk', '')}, 'old_disk=none', ['repaired']),
     ([], 'repaired', {OUT: CAME_WITH, IN: ('a used', 'NEW@')}, 'old_disk=original disk=used:NEW@',
-     ['medium_removed NO-SN- cited', 'repaired NEW@ used']),
+     ['medium_removed cited', 'repaired NEW@ used']),
     ([PULLED], 'disk_destroyed', {WHICH: CAME_WITH}, 'disk=original',
-     ['medium_destroyed NO-SN- cited']),
+     ['medium_destroyed cited']),
     (['identified no_medium=yes', 'upgraded component=disk part=used'], 'wiped',
      {WHICH: ('fitted', '')}, 'disk=fitted', ['data_erased cited']),
 ]
@@ -227,7 +227,7 @@ def check_scripts(shop):
     assert signed(shop, pc, -1) == ['medium_removed OTHER-']
     pc = arrive(shop, 'wiped')
     converse(shop, ['record', 'medium_removed', f'serial={pc}'], [], {OUT: CAME_WITH})
-    assert signed(shop, pc, -1) == ['medium_removed NO-SN- cited']
+    assert signed(shop, pc, -1) == ['medium_removed cited']
     for word in 'other', 'fitted-7':
         assert shop.output('record', 'disk_removed', pc, f'old_disk={word}').returncode == 65
 
@@ -271,9 +271,10 @@ def check_tray(shop):
     submit(shop, tray(shop, 'disk_changed', one, two, three), 'disk_changed', answers)
     assert signed(shop, one, 2) == ['medium_removed OLD@', 'upgraded new']
     assert signed(shop, two, 2) == ['medium_removed OTHER-', 'upgraded used']
-    assert signed(shop, three, 1) == ['medium_removed NO-SN-', 'upgraded NEW@ new']
+    assert signed(shop, three, 1) == ['medium_removed', 'upgraded NEW@ new']
     by_page(shop, two, 'disk_destroyed', {WHICH: ('taken out', '')})
-    assert signed(shop, two, 4) == ['medium_destroyed OTHER- cited']
+    assert signed(shop, two, 4) == ['medium_destroyed cited']
+    assert [disk['data'] for disk in device(shop, two)['disks']].count('destroyed') == 1
 
 
 def check_group(shop):

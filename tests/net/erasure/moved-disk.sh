@@ -79,10 +79,9 @@ read -ra words < <(trac shop show "$PC" | sed -n '/came with/{s/#.*//; s/^ *trac
 exits 0 trac shop edit "${words[@]}"
 certified 1
 
-say "a pipe keeps its questions about the only disk, but an empty line signs no number"
+say "an empty line of a pipe signs no number for the only disk"
 device laptop; nwipe 11 "$OLD"
-printf '%s\n' "$PC" identified '' HP 840 '' '' '' '' quit | trac shop scan >"$WORK/scan"
-grep -q 'Size of the disk' "$WORK/scan" || fail "a question is missing: $(<"$WORK/scan")"
+printf '%s\n' "$PC" identified '' HP 840 '' '' quit | trac shop scan >"$WORK/scan"
 assert_json '.devices[0].events[-1].body | .model == "840" and (has("medium") | not)' \
 	trac shop show "$PC" --json
 

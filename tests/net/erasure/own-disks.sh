@@ -3,28 +3,15 @@
 # without serial numbers of disks means the disk that the device came with.
 # area: erasure
 # cost: light
-# releases: 1.5.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-need_released
+# shellcheck source=tests/net/erasure/desktops.bash
+. tests/net/erasure/desktops.bash
 
-desktop() { tell lac "$1" 02 received donor=$DONOR donor_type=company device_type=desktop; }
-# report SERIAL DISK:OUTCOME...: writes $WORK/SERIAL.log, a report of 11 March
-report() {
-	PYTHONPATH=tests/world python3 -B - "$@" >"$WORK/$1.log" <<-'END'
-		import datetime, sys, model, tools
-		pairs = [word.split(':') for word in sys.argv[2:]]
-		outcome = {model.Disk(name, name, 'hdd'): result for name, result in pairs}
-		run = model.Run(model.Computer(sys.argv[1], False, list(outcome)), outcome)
-		end = datetime.datetime(2026, 3, 11, 15)
-		print(tools.nwipe_log(run, 'nwipe 0.40', end), end='')
-	END
-}
-import() { trac lac import "$WORK/$1.log" "${@:2}" --json || [ $? = 65 ]; }
 # inventories SERIAL EXPECTED: compares the disks of each inventory, as in "A B, C"
 inventories() {
 	assert_json "[.devices[0].events[] | select(.kind == \"identified\")
@@ -43,17 +30,7 @@ answer_all() {
 }
 
 say "a report that 1.5.0 imported adds nothing"
-BIN=${release[1.5.0]}
-trac lac init standalone --name lac --commune 31555 >/dev/null
-start lac
-desktop CZC1000AA1
-desktop CZC2000BB2
-report CZC1000AA1 WD1000ONE:good
-report CZC2000BB2 WD2000ONE:good WD2000TWO:skipped
-import CZC1000AA1 --own-disks >/dev/null
-import CZC2000BB2 --own-disks >/dev/null
-stop lac
-BIN=$TODAY
+open_stored own-disks 1.5.0
 start lac
 adds_nothing CZC1000AA1
 adds_nothing CZC2000BB2

@@ -2,28 +2,16 @@
 # The upgrade steps find a wipe to which 1.4.0 has added the number of the wrong disk.
 # area: erasure
 # cost: light
-# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-need_released
 pc=5CG1000AA1
 
-BIN=${release[1.4.0]}
-network lac
-arrive lac $pc 02
-tell lac $pc 02 identified device_type=laptop medium=WD0000001:hdd
-tell lac $pc 03 upgraded component=disk before_bytes=500GB after_bytes=256GB part=new
-trac lac record wiped $pc date=2026-03-04 technique=overwrite tool=nwipe verification=full \
-	result=success
-settle
-assert_json '.erased == 1' certificate lac $pc
-stop lac
-BIN=$TODAY
-start lac
+open_stored wrong-disk-number 1.4.0
+start_network lac
 assert_json '.devices == []' trac lac reassess --json
 
 say "the search of doc/UPGRADING.md lists the device, and its history shows the number"

@@ -241,10 +241,14 @@ def check_released_lists():
 
 def upgrade(is_before, version):
     """Imports with a released version, or checks what the same lists record after the upgrade."""
-    lists = [columns for columns, _ in released_lists()] + [
-        sheet({WIPE: [WIPED] * 2, 'Banc': ['oui', 'non']}),
-        sheet({WIPE: [WIPED] * 2, 'Remarques': ['', 'échec']})]
-    for columns in lists if version == '1.3.0' else []:
+    clear = [columns for columns, _ in released_lists()]
+    doubtful = [sheet({WIPE: [WIPED] * 2, 'Banc': ['oui', 'non']}),
+                sheet({WIPE: [WIPED] * 2, 'Remarques': ['', 'échec']})]
+    for columns in clear + doubtful if version == '1.3.0' else []:
+        if columns in doubtful and not is_before:
+            result = run(columns, usual=['donor_type=company'], records=True)
+            same([result['status'], result['recorded']], [65, 0], columns)
+            continue
         result = record(columns, usual=['donor_type=company'])
         same(result['recorded'] > 0, is_before, columns)
         same(record(columns, usual=['donor_type=company'], piped=True)['recorded'], 0, columns)

@@ -107,6 +107,7 @@ say "workbooks"
 cat >"$WORK/given" <<-'END'
 	kind=received
 	donor_type=company
+	hidden=read
 END
 for book in dons.xlsx dons.ods; do
 	/usr/bin/python3 tests/lib/workbook.py "$WORK/$book"

@@ -3,12 +3,10 @@
 # imported with such values still records nothing new.
 # area: import
 # cost: light
-# releases: 1.3.0 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-need_released
 
 import() { trac "$node" import --map "$WORK/map" "$WORK/list.csv" --json </dev/null; }
 # signs SERIAL FIELD VALUES: the device's events have those values of the field
@@ -16,31 +14,19 @@ signs() {
 	assert_json "[.devices[0].events[] | select(.notes | index(\"corrected\") | not).body.$2 | values] == $3" \
 		trac "$node" show "$1" --json
 }
-first_import() {
-	cat >"$WORK/list.csv" <<-END
-		Date d'entrée;Type;Marque;N° de série;Date d'effacement;\
-Wipe result;Wipe method;Statut;Date de sortie
-		15/01/2024;Portable;HP;5CG8301AAA;19/01/2024;OK;;Recyclé;20/02/2024
-		15/01/2024;Smartphone;Apple;F2LX8302BBBB;19/01/2024;OK;;En stock;
-		15/01/2024;Portable;HP;5CG8303CCC;19/01/2024;OK;overwrite;En stock;
-	END
-	trac "$node" init standalone --name shop --commune 31555 >/dev/null
-	start "$node"
-	assert_json '.recorded == 7' import
-}
-printf '%s\n' kind=history donor_type=company >"$WORK/map"
 
-for version in 1.3.0 1.4.0; do
-	node=$version
-	BIN=${release[$version]} first_import
-	stop $node
+node=shop
+for version in $(stored_versions unstated-values); do
+	open_stored unstated-values "$version"
 	start $node
 	for _ in 1 2; do assert_json '.recorded == 0' import; done
 	signs 5CG8301AAA technique '["overwrite"]'
 done
 
 node=new
-first_import
+trac new init standalone --name shop --commune 31555 >/dev/null
+start new
+assert_json '.recorded == 7' import
 signs 5CG8301AAA technique '[]'
 signs 5CG8301AAA waste_code '[]'
 signs F2LX8302BBBB technique '[]'

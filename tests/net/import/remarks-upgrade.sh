@@ -3,32 +3,14 @@
 # report asks about the remark, and the answer replaces that event.
 # area: import
 # cost: light
-# releases: 1.5.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/import/remarks.bash
 . tests/net/import/remarks.bash
-need_released
 
-BIN=${release[1.5.0]}
-trac shop init standalone --name shop --commune 31555 >/dev/null
-start shop
-laptop 5CG0000001 SSD
-laptop 5CG0000002 SSD
-import 0 5CG0000001
-import 0 5CG0000002
-exits 0 trac shop undo 5CG0000002
-for serial in CZC000000{1,2}; do
-	arrives "$serial" desktop
-	remark_report "$serial" Desktop SSD
-	import 65 "$serial"
-done
-answer "$(item CZC0000001)" device=CZC0000001
-stop shop
-
-BIN=$TODAY
+open_stored remarks 1.5.0
 start shop
 say "an item of the old version gets the question"
 refused 65 SSD trac shop review --accept "$(item CZC0000002)" device=CZC0000002 </dev/null

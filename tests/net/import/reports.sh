@@ -1,17 +1,14 @@
 #!/usr/bin/env bash
 # What an import concludes depends neither on the order of files and days, nor on how many reports a
-# file holds; no serial of two disks is ever called erased. What an older version recorded or asked
-# is neither recorded nor asked again.
+# file holds; no serial of two disks is ever called erased.
 # usage: [SEED=N] [DRAWS=N] reports.sh
 # area: import
 # cost: light
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=Europe/Paris
-today=$BIN bench=tests/vectors/bench
 
 make_authority
 make_node workshop alpha --commune 31254
@@ -38,41 +35,4 @@ for n in 0 1; do
 	! grep -q "W62FLAT0$((2 - n))" "$WORK/shown" || fail "$(cat "$WORK/shown")"
 done
 
-say "what a released version imported is not recorded again, nor asked"
-need_released
-count=0
-mkdir "$WORK/past"
-cp -r $bench/vm-elitebook $bench/erasure "$WORK/past"
-sed 's/5CG7TEST0V/5CG7TEST1V/; s/f81d4fae/f81d4faf/; s/PGEXX0/PGEXX1/; s/S444NX0K70/S444NX0K71/
-	s/WX71A55/WX71A56/; s/S21HNXAG51/S21HNXAG52/; s/5VE0BAD/5VE0BAE/; s/4C53/4C54/' \
-	$bench/vm-elitebook/lshw.json >"$WORK/once.json"
-sed 's/EliteBook 840 G3/EliteBook 840/' "$WORK/once.json" | cat "$WORK/once.json" - >"$WORK/twice.json"
-waiting() { trac "$1" review --json | sed -n 's/.*"waiting": //p'; }
-for old in "${released[@]}"; do
-	name=old$((++count)) past=("$WORK/past") disk=S21HNXAG5000${count}0X
-	sed "s/S21HNXAG512345X/$disk/g" $bench/erasure/nwipe033-sda-dodshort.log |
-		cat $bench/erasure/nwipe042-bad-disk.log - >"$WORK/past/appended.log"
-	# the first version read no file that two outputs were appended to
-	[ "$old" = "${release[0.1.0]:-}" ] || past+=("$WORK/twice.json")
-	BIN=$old
-	make_node workshop "$name" --commune 31254
-	start "$name"
-	trac "$name" import --date 2026-03-01 "${past[@]}" >"$WORK/$name.out" 2>&1 || true
-	stop "$name"
-	BIN=$today
-	start "$name"
-	before=$(($(field "$name" own_size) + $(waiting "$name")))
-	trac "$name" import --date 2026-03-01 "${past[@]}" >"$WORK/out" 2>&1 || true
-	# what waited may be recorded now
-	[ $(($(field "$name" own_size) + $(waiting "$name"))) -le "$before" ] ||
-		fail "$old: recorded or asked again: $(cat "$WORK/out"; trac "$name" review)"
-	# an item of a file that is cut into reports now
-	item=$(trac "$name" review | sed -n 's/^ *\([0-9]*\) .*'"$disk"'.*/\1/p' | head -n 1)
-	trac "$name" review --accept "$item" "serial=PF2OLD0$count" maker=LENOVO >/dev/null
-	trac "$name" show "PF2OLD0$count" | grep -q "$disk: erased" ||
-		fail "$old: not recorded: $(trac "$name" show "PF2OLD0$count")"
-	size=$(field "$name" own_size)
-	trac "$name" import --date 2026-03-01 "${past[@]}" >/dev/null 2>&1 || true
-	field_is "$name" own_size "$size" || fail "$old: what was accepted is recorded again"
-done
 check_all

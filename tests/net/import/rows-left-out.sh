@@ -53,14 +53,16 @@ write tags.csv "N° inventaire;$titles;Disque effacé" 'PC-0001;;HP;15/01/2026;E
 with 0 tags.csv "${own[@]}"
 printed '.rows == 1'
 
-say "hidden rows are read with a warning, unless the mapping leaves them out"
+say "the mapping must say whether hidden rows are read"
 given=(kind=received donor_type=company date=2026-03-12)
 book fleet.xls "$(sheet Parc 'N° de série;Marque' '5CG8RW121;HP' '!8RW1220;Dell' '8RW1230;idem')"
+with 65 fleet.xls "${given[@]}"
+printed '.recorded == 0 and (tojson | test("hidden"))'
 with 0 fleet.xls "${given[@]}" hidden=skip
 printed '.recorded == 2 and (.doubts[0].text | test("left out: 1"))'
 device_is 8RW1230 'tojson | test("dell"; "i")'
-with 0 fleet.xls "${given[@]}"
-printed '.recorded == 1 and (.doubts[0].text | test("hidden=skip"))'
+with 0 fleet.xls "${given[@]}" hidden=read
+printed '.recorded == 1'
 for format in xlsx:5 ods:3; do
 	/usr/bin/python3 tests/lib/workbook.py "$WORK/book.${format%:*}"
 	write map "${given[@]::2}" hidden=skip

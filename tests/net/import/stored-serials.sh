@@ -2,25 +2,15 @@
 # A serial number that a released version stored stays usable, even if a new one like it is refused.
 # area: import
 # cost: light
-# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=UTC
-need_released
 cyrillic=$'5\xd0\xa1G8TSTID2' disk=$'S3\xce\x91TSTID2' phrase='étiquette arrachée'
 
-make_authority
-BIN=${release[0.3.0]} make_node workshop alpha --commune 31555
-BIN=${release[0.3.0]} start alpha
-for serial in "$cyrillic" "$phrase"; do
-	BIN=${release[0.3.0]} exits 0 trac alpha record received "serial=$serial" maker=HP \
-		origin=external donor_type=company date=2025-11-03
-done
-BIN=${release[0.3.0]} exits 0 trac alpha record identified "serial=$cyrillic" maker=HP \
-	device_type=laptop "medium.serial=$disk" medium.type=ssd date=2025-11-04
-stop alpha
+open_stored old-answers 0.3.0
+start authority
 start alpha
 
 say "the stored devices and the stored disk get further events"
@@ -47,4 +37,9 @@ printf '%s\n' 'kind,date,serial,maker,place' "stocked,2025-11-05,$cyrillic,HP,sh
 	>"$WORK/list.csv"
 exits 65 trac alpha import "$WORK/list.csv"
 exits 0 trac alpha review --accept 1 "serial=$cyrillic"
+
+say "the application still proposes an answer for a wipe that 0.3.0 put on hold"
+start held
+enter_web held
+says 'do not belong to any device (1)' curl -s -b "$WORK/jar" -H 'Accept-Language: en' "${site:?}/"
 check_all

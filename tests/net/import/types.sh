@@ -3,23 +3,14 @@
 # A new import also restores a failed wipe that 1.5.0 lost.
 # area: import
 # cost: light
-# releases: 1.5.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-need_released
+# shellcheck source=tests/net/import/types.bash
+. tests/net/import/types.bash
 export COLUMNS=100
 
-# list NAME PREFIX TITLES CELLS: four devices, whose rows end with these cells
-list() {
-	printf '%s\n' "N° de série;Marque;Type;Modèle$3" "${2}1;Acer;Ordi portable;Aspire 5$4" \
-		"${2}2;Lenovo;Périphérique;Station d'accueil ThinkPad$4" \
-		"${2}3;Dell;Ordinateur;OptiPlex 3050$4" \
-		"${2}4;Dell;;Latitude 5480$4" >"$WORK/$1.csv"
-}
-map() { printf '%s\n' "${@:2}" >"$WORK/$1.map"; }
-import() { trac shop import --map "$WORK/$1.map" "$WORK/$1.csv" "${@:2}" </dev/null; }
 types_are() {
 	local n found=
 	for n in 1 2 3 4; do
@@ -31,33 +22,9 @@ arrives_once() {
 	assert_json '[.devices[0].events[] | select(.kind == "received"
 		and (.notes | index("corrected") | not))] | length == 1' trac shop show "$1" --json
 }
-DONOR=(kind=received donor_type=company date=2026-01-05)
 ANSWERS=('device_type:Ordi portable=laptop' device_type:Périphérique=other)
 declare -A prefix=([own]=8TXA00 [donor]=8TXB00 [disks]=8TXC00)
-list own 8TXA00 ";Date d'entrée;RAM;Reconditionné le;Statut;Date de sortie;Public" \
-	';05/01/2026;8 Go;08/01/2026;Donné;02/02/2026;low_income'
-list donor 8TXB00 '' ''
-list disks 8TXC00 ';Type disque 1' ';SSD'
-list nature 8TXG00 '' ''
-sed -i '1s/Type/Nature/' "$WORK/nature.csv"
-map nature "${DONOR[@]}"
-map own kind=history donor_type=company
-map donor "${DONOR[@]}"
-map disks "${DONOR[@]}"
-BIN=${release[1.5.0]}
-trac shop init standalone --name shop --commune 31555 >/dev/null
-start shop
-for name in own donor disks nature; do import $name -q; done
-trac shop edit 8TXB002 'model=Dock ThinkPad' >/dev/null
-wiped() {
-	printf '%s\n' "N° de série;Date d'entrée;Date d'effacement;Effacement" \
-		"8TXW001;05/01/2026;$1" >"$WORK/wiped.csv"
-	import wiped -q
-}
-map wiped kind=history donor_type=company
-for wipe in '15/01/2026;OK' '16/11/2026;Échec' '15/01/2026;OK'; do wiped "$wipe"; done
-stop shop
-BIN=$TODAY
+open_stored types 1.5.0
 start shop
 
 say "the newest copy restores the failure that an older copy has hidden"

@@ -47,7 +47,8 @@ workbook() {
 for parts in 'texts.xml xl/texts.xml' '/xl/sharedStrings.xml xl/SharedStrings.xml'; do
 	say "shared strings in ${parts#* }: one row is hidden, and only the last is struck out"
 	workbook "${parts% *}" "${parts#* }"
-	exits 65 trac alpha import --dry-run --json --map "$WORK/map" "$WORK/book.xlsx"
+	exits 65 trac alpha import --dry-run --json --map <(cat "$WORK/map" - <<<hidden=read) \
+		"$WORK/book.xlsx"
 	json_matches '.rows == 3 and [.refused[].line] == [4]
 		and (.doubts[0].text | test("hidden by a filter.*: 1"))' \
 		cat "$WORK/out" || fail "$(cat "$WORK/out")"

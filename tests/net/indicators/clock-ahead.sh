@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
 # A workshop that starts with its clock ahead signs no report and deletes no recipient. Reports that
-# 1.2.0 signed for future months are superseded, at old and new hubs.
+# 1.2.0 signed for future months are superseded.
 # area: indicators
 # cost: light
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -11,22 +10,16 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/record/clocks.bash
 . tests/net/record/clocks.bash
 
-need_released
-OLD=${release[1.2.0]}
 # counts HUB WORKSHOP HOUSEHOLDS
 counts() {
 	json_matches ".figures[0].value | tostring == \"$3\"" trac "$1" indicators I03 --member "$2" --json
 }
 
-make_authority
-start_hubs lille lyon
-BIN=$OLD restart_at 0 lyon
+open_stored future-reports 1.2.0
+restart_at 0 authority lille
 make_node workshop alpha --commune 31555
-make_node workshop beta --commune 31555
 restart_at 0 alpha
-BIN=$OLD restart_at 0 beta
 hand_over alpha 5CG0000001
-BIN=$OLD hand_over beta 5CG1000001
 size=$(field alpha own_size)
 
 for error in $((10 * YEAR)) $((60 * DAY)); do
@@ -39,28 +32,23 @@ done
 restart_at 0 alpha
 hand_over alpha 5CG0000002
 
-say "1.2.0 reports a year in advance, and is then upgraded"
-BIN=$OLD restart_at $((YEAR + 3 * DAY)) beta # The twelfth report is due on a 3rd.
-wait_for 60 "beta has signed reports" has_recorded beta $((size + 13))
-wait_for 60 "the hub has them" knows_all lille beta
+say "1.2.0 has reported a year in advance"
 restart_at 0 beta
 wait_for 20 "beta accepts the corrected clock" agrees beta
 hand_over beta 5CG1000002
 
 say "70 days later"
-for name in alpha beta lyon; do stop "$name"; done
+for name in alpha beta; do stop "$name"; done
 restart_at $((70 * DAY)) authority lille alpha beta
-BIN=$OLD restart_at $((70 * DAY)) lyon
 for name in alpha beta; do
-	wait_for 60 "the new hub counts both households of $name" counts lille "$name" 2
-	BIN=$OLD wait_for 60 "the old hub counts both households of $name" counts lyon "$name" 2
+	wait_for 60 "the hub counts both households of $name" counts lille "$name" 2
 done
 
 say "an offline member reports too, after a short wait for the servers"
 hand_over beta 5CG1000003
 wait_for 60 "the hub has the events" knows_all lille beta
 size=$(field beta own_size)
-for name in alpha authority lille lyon; do stop "$name"; done
+for name in alpha authority lille; do stop "$name"; done
 restart_at $((105 * DAY)) beta
 wait_for 60 "beta reports" has_recorded beta $((size + 2))
 is_calm beta || fail "a month without servers needs attention"

@@ -90,11 +90,10 @@ diff - "$WORK/rows" <<'E' || fail "I23"
 31,"Haute-Garonne",1,1434367,0.01,4.2,1,false,exact
 E
 for option in --at --publish --threshold; do
-	exits 0 trac hub indicators --population "$WORK/insee.csv" $option 7
-	grep -q -- "^$option has no effect" "$WORK/err" || fail "$option is silently ignored"
+	exits 64 trac hub indicators --population "$WORK/insee.csv" $option 7
+	grep -q -- "Remove $option" "$WORK/err" || fail "$option is not named"
 done
-exits 0 trac hub indicators --threshold 7
-grep -q -- '^--threshold has no effect' "$WORK/err" || fail "--threshold is silently ignored"
+exits 64 trac hub indicators --threshold 7
 printf 'departement,population\n31,12\n31,13\n' >"$WORK/twice.csv"
 refused "line 3: .*twice" --population "$WORK/twice.csv"
 refused "population" --population "$WORK/rows"

@@ -1,16 +1,14 @@
 #!/usr/bin/env bash
 # For whom a device was stays at its workshop. Hubs get sums, and count the same as it does: by any
-# group, after corrections, a kill and a lost list. Released versions pass all of it on.
+# group, after corrections, a kill and a lost list.
 # area: indicators
 # cost: heavy sanitized
-# releases: 0.3.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=UTC
 late_clock || exit 0
-need_released
 
 to=2026-11
 figures() { trac "$1" indicators --member alpha --json --to "$to" "${@:2}" >"$WORK/$1.json"; }
@@ -32,31 +30,14 @@ later() {
 	for name in authority lille paris alpha; do start "$name" env "LD_PRELOAD=$LATE"; done
 }
 
-make_older_network
+make_authority
 start_hubs lille paris
 echo 'http = "127.0.0.1:0"' >>"$WORK/lille/tracd.conf"
 make_node workshop alpha --commune 31555 --peer "$JOIN"
 start alpha
-for i in "${!released[@]}"; do
-	BIN=${released[i]} trac "old$i" init workshop --authority "$VKEY" --name "old$i" \
-		--peer "$JOIN" --commune 59350 >/dev/null
-	older "old$i"
-	BIN=${released[i]} trac "old$i" member request -o "$WORK/request" >/dev/null
-	trac authority member admit "$WORK/request" >/dev/null
-	BIN=${released[i]} start "old$i"
-done
-
-say "until all hubs are known to read sums, events say all"
-tests/lib/hand_overs.py clear >"$WORK/clear"
-trac alpha record - <"$WORK/clear" >/dev/null
-grep -q '"public"' <(trac alpha show 5CGCLEAR --json) || fail "nobody could count it"
-
-say "hubs tell it by themselves, an hour after they were updated, to who holds few of their logs"
 wait_for 60 "alpha keeps what concerns it" grep -q 'scope own: from now on' "$WORK/alpha/tracd.log"
-hubs_read_sums authority lille paris
-wait_for 60 "alpha has heard it" trac alpha show lille/1
 
-say "then no other node has it, nor the own store, also after a kill"
+say "no other node has it, nor the own store, also after a kill"
 tests/lib/hand_overs.py lives 120 >"$WORK/events"
 trac alpha record - <"$WORK/events" >/dev/null &
 recording=$!
@@ -71,9 +52,6 @@ wait "$recording" || trac alpha record - <"$WORK/events" >/dev/null
 trac alpha indicators I03 >/dev/null
 trac alpha record -q received 5CGAFTER1 maker=HP donor_type=company date=2026-01-05
 wait_for 60 "the hub holds all" all_at lille
-for i in "${!released[@]}"; do
-	BIN=${released[i]} wait_for 60 "old$i holds all" field_is "old$i" entries "$(field lille entries)"
-done
 trac alpha log export "$WORK/site" --log alpha >/dev/null
 if grep -rqs 'ccas-muret\|n-7f3a9c21' "$WORK"/*/{store,private} "$WORK/site"; then
 	fail "who sent a household is readable"
@@ -96,13 +74,9 @@ wait_for 30 "the device has a public page" label_page
 	trac lille show "$given" --detail
 	trac lille search "$given"
 	for what in devices events; do trac lille export "$what" --as json --member alpha; done
-	for old in "${!released[@]}"; do
-		BIN=${released[old]} trac "old$old" show "$given" --json
-		BIN=${released[old]} trac "old$old" show "$given"
-	done
 } >"$WORK/out/said"
 [ "$(grep -c "$given" "$WORK/out/said")" -ge 8 ] || fail "hardly anything was told of that device"
-sed -i '/5CGCLEAR\|"intermediary"/d' "$WORK/out/said"
+sed -i '/"intermediary"/d' "$WORK/out/said"
 if grep -Eio '"public":|public: |ccas|low.income|priority|prescri|revenu|"need' "$WORK"/out/*; then
 	fail "others read for whom the device was"
 fi
@@ -115,7 +89,7 @@ if grep -qs ccas-muret "$WORK/bundle"; then fail "a proof names who sent the hou
 if trac lille household "$given" 2>/dev/null; then fail "a hub knows for whom it was"; fi
 
 say "on the next 3rd, what is over is stated, and all sums are the same at the hub"
-[ "$(households lille)" = 1 ] || fail "a hub knows households on the day on which they are recorded"
+[ "$(households lille)" = 0 ] || fail "a hub knows households on the day on which they are recorded"
 later 31
 wait_for 60 "the months are stated" same
 for by in month department destination public destination,public month,destination; do
@@ -124,7 +98,6 @@ done
 to=2026-12   # the sums of a year stand at its end
 for by in type donor_type origin; do wait_for 60 "the same by $by" same --by "$by"; done
 to=2026-11
-cat "$WORK/clear" >>"$WORK/events"
 for by in public:public destination:department month:date; do
 	figures lille --by "${by%:*}"
 	tests/lib/hand_overs.py check "$WORK/events" "$WORK/lille.json" "${by#*:}" \
@@ -141,9 +114,9 @@ told() {
 	trac beta indicators I03 --to "$to" --json "$@" >"$WORK/told" &&
 		tests/lib/hand_overs.py households "$WORK/told"
 }
-is_told() { [ "$(told)" = 1 ]; }
+is_told() { [ "$(told)" = 0 ]; }
 wait_for 60 "a hub answers" is_told
-[ "$(told --department 31)" = 1 ] || fail "a hub tells the households of alpha: $(<"$WORK/told")"
+[ "$(told --department 31)" = 0 ] || fail "a hub tells the households of alpha: $(<"$WORK/told")"
 [ "$(told --destination 46)" = 0 ] || fail "a hub tells those of a département"
 said=$(trac beta indicators I03 --by structure)
 [[ $said = *'Only hubs know'* ]] || fail "nothing says so"

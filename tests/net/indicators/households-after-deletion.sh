@@ -4,7 +4,6 @@
 # usage: households-after-deletion.sh [--list | PART]
 # area: indicators
 # cost: waiting split
-# releases: 1.3.0 for deleted-by-1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 parts=(four-years deleted-by-1.3.0 joins-later next-year next-year-undone next-year-edited
@@ -13,35 +12,10 @@ parts=(four-years deleted-by-1.3.0 joins-later next-year next-year-undone next-y
 [ $# -gt 0 ] || { for part in "${parts[@]}"; do "$0" "$part"; done; exit; }
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+# shellcheck source=tests/net/indicators/deletion.bash
+. tests/net/indicators/deletion.bash
 set_date 2027-02-15
-declare -A programs=()
-nodes=()
-# Only the second loan of this device counts in I03.
-LENT_TWICE=5CG0000052
 
-# go_to DAY: restarts all nodes on that day
-go_to() {
-	local node
-	for node in "${nodes[@]}"; do stop "$node"; done
-	set_date "$1"
-	for node in "${nodes[@]}"; do BIN=${programs[$node]:-$TODAY} start "$node"; done
-}
-add_hub() { start_hubs "$1" && nodes+=("$1"); }
-lac() { BIN=${programs[lac]:-$TODAY} trac lac "$@"; }
-# record_year YEAR [SED-COMMAND]: 60 devices of every kind and fate, from September to November
-record_year() {
-	# A household whose situation is not known would make I03 a lower bound.
-	tests/lib/hand_overs.py lives 60 | sed 's/"public": "not_known"/"public": "everyone"/' |
-		sed "s/\"2026-/\"$1-/; ${2:-}" >"$WORK/events"
-	lac record -q - <"$WORK/events" >/dev/null
-	households=$(tests/lib/hand_overs.py counted "$WORK/events" | wc -l) year=$1
-}
-has_rows() { test "$(private_sql lac 'SELECT count(*) FROM recipients')" "$1" "$2"; }
-# counts NODE NUMBER STATUS: I03 of that year
-counts() {
-	json_matches ".figures[0] | .numerator == $2 and .status == \"$3\"" \
-		trac "$1" indicators I03 --from "$year-01" --to "$year-12" --json
-}
 # indicators NODE GROUP: all indicators of that year, except the medians and those of today's stock
 indicators() {
 	trac "$1" indicators --member lac --from "$year-01" --to "$year-12" --by "$2" --json |
@@ -52,14 +26,6 @@ all_indicators() {
 	for by in month destination public type donor_type; do indicators "$1" $by; done
 }
 has_indicators() { all_indicators "$1" | diff "$WORK/expected" - >"$WORK/difference"; }
-join_network() {
-	make_authority
-	nodes+=(authority)
-	add_hub old
-	BIN=${programs[lac]:-$TODAY} make_node workshop lac --commune 31555
-	BIN=${programs[lac]:-$TODAY} start lac
-	nodes+=(lac)
-}
 # new_hub_agrees DAY: a hub is admitted, and has the indicators of the old hub on that day
 new_hub_agrees() {
 	all_indicators old >"$WORK/expected"
@@ -72,13 +38,6 @@ new_hub_agrees() {
 	wait_for 60 "the old hub has the new reports" knows_all old lac
 	has_indicators old || fail "the old hub's indicators have changed: $(cat "$WORK/difference")"
 	has_rows -eq 0 || fail "personal rows were kept"
-}
-forget_one() {
-	local rows
-	rows=$(private_sql lac 'SELECT count(*) FROM recipients')
-	lac household --forget "$(tests/lib/hand_overs.py given "$WORK/events" serial 0)" >/dev/null
-	go_to "$1"
-	wait_for 60 "the forgotten row is deleted" has_rows -lt "$rows"
 }
 # Leaves only the second loan of LENT_TWICE in 2024, and lets the row of its first loan expire.
 expire_first_loan() {
@@ -118,20 +77,11 @@ four-years)
 	new_hub_agrees 2030-03-15
 	;;
 deleted-by-1.3.0)
-	need_released
-	programs[lac]=${release[1.3.0]} programs[old]=${release[1.3.0]}
-	join_network
-	# The totals of 1.3.0 lack the second loan of this device.
-	record_year 2024 /$LENT_TWICE/d
-	go_to 2027-03-15
-	wait_for 60 "the old hub counts the households" counts old "$households" exact
-	say "1.3.0 leaves two reports that stand for the month of a forgotten person"
-	forget_one 2027-04-15
-	go_to 2028-02-15
-	wait_for 60 "the rows have expired" has_rows -eq 0
-	wait_for 60 "the old hub has the reports" knows_all old lac
-	unset 'programs[lac]'
-	go_to 2028-02-16
+	open_stored deleted-rows 1.3.0
+	year=2024 households=$(<"$WORK/households")
+	nodes=(authority old lac)
+	set_date 2028-02-16
+	for node in "${nodes[@]}"; do start "$node"; done
 	new_hub_agrees 2028-03-15
 	;;
 joins-later)

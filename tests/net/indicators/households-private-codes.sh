@@ -4,38 +4,15 @@
 # the workshop's indicators, saved sums and monthly report, and for a released version's rows.
 # area: indicators
 # cost: light sanitized
-# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+# shellcheck source=tests/net/indicators/private_codes.bash
+. tests/net/indicators/private_codes.bash
 export TZ=UTC
-need_released
 late_clock || exit 0
 
-# event KIND DAY DEVICE FIELDS: prints an event. DEVICE and FIELDS are members of a JSON object.
-event() { printf '{"kind": "%s", "date": "2025-%s", %s, %s}\n' "$@"; }
-refurbish() { # MONTH DEVICE
-	event received "$1-01" "$2" \
-		'"origin": "external", "donor_type": "school", "device_type": "laptop"'
-	event refurbished_declared "$1-05" "$2" '"warranty_months": "6"'
-}
-give() { # MONTH DEVICE
-	local household='"recipient_type": "final_user", "public": "low_income", "department": "31"'
-	event made_available "$1-20" "$2" "\"mode\": \"donation\", $household"
-}
-# histories MONTH COUNT: COUNT devices each with a private serial, maker or asset tag
-histories() {
-	local i device
-	for ((i = 100; i < 100 + $2; i++)); do
-		for device in "\"serial\": \"DEMOVPP$1$i\", \"maker\": \"HP\"" \
-			"\"serial\": \"5CG$1${i}XY\", \"maker\": \"Zorglub\"" \
-			"\"asset_tag\": \"CHERIF-$1$i\", \"scope\": \"alpha\""; do
-			refurbish "$1" "$device"
-			give "$1" "$device"
-		done
-	done
-}
 # counts NODE MONTH NUMBER: whether I03 of alpha is that number, and no device is left out of it
 counts() {
 	trac "$1" indicators --member alpha --from "2025-$2" --to "2025-$2" --json >"$WORK/counted" &&
@@ -47,20 +24,12 @@ expect() {
 		'[.figures[] | select(.id | startswith("I03")) | {(.id): .numerator}] | add' "$WORK/counted")"
 }
 
-make_authority
-receive authority 5CG0000001 # tells the released version that the authority reads monthly reports
+open_stored private-codes 0.3.0
+start authority
 make_node workshop beta --commune 81004
 start beta
 
 say "rows of a released version"
-BIN=${release[0.3.0]} trac alpha init workshop --authority "$VKEY" --name alpha --peer "$JOIN" \
-	--commune 31555 >/dev/null
-BIN=${release[0.3.0]} trac alpha member request -o "$WORK/request" >/dev/null
-trac authority member admit "$WORK/request" >/dev/null
-BIN=${release[0.3.0]} start alpha
-BIN=${release[0.3.0]} wait_for 60 "alpha has the authority's event" shows alpha 5CG0000001
-histories 03 1 | BIN=${release[0.3.0]} exits 0 trac alpha record -q -
-stop alpha
 start alpha
 prints '^3$' private_sql alpha 'SELECT count(*) FROM recipients' || fail "no rows were migrated"
 expect alpha 03 3

@@ -7,18 +7,19 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-# These are framed requests of control.proto, for a snapshot of the present and for a stop.
-SNAPSHOT=00000003fa0100 STOP=000000024a00
+# These are requests of control.proto, for a snapshot of the present and for a stop.
+SNAPSHOT=fa0100 STOP=4a00
 
 # send_together REQUEST...: tracd finds them all waiting, each on a connection that is closed
 send_together() {
 	kill -STOP "$(pid_of authority)"
 	python3 -c '
 import socket, sys
+from control_socket import framed
 for request in sys.argv[2:]:
     with socket.socket(socket.AF_UNIX) as connection:
         connection.connect(sys.argv[1])
-        connection.sendall(bytes.fromhex(request))' "$WORK/authority/tracd.sock" "$@"
+        connection.sendall(framed(bytes.fromhex(request)))' "$WORK/authority/tracd.sock" "$@"
 	kill -CONT "$(pid_of authority)"
 }
 # publish_with COUNT: records one more device, and checks that a publication counts them all

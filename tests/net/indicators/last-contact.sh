@@ -1,16 +1,13 @@
 #!/usr/bin/env bash
 # A server shows each workshop's version, last contact, and present title and commune, and reports
-# a month of silence. A restart changes none of these. One workshop runs version 1.5.0.
+# a month of silence. A restart changes none of these.
 # area: indicators
 # cost: light
-# releases: 1.5.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=UTC
-need_released
-old=${release[1.5.0]}
 set_date "2027-03-15 12:00"
 make_authority
 next_port
@@ -19,11 +16,11 @@ next_port
 site=http://127.0.0.1:$PORT
 make_node hub lille --listen "$link" --address "$link" --http "127.0.0.1:$PORT" --title Hub
 make_node workshop lac --commune 31555 --title 'Atelier du Lac'
-make_node workshop older --commune 31555
+make_node workshop idle --commune 31555
 make_node workshop absent --commune 31555
 start lille
 start lac
-BIN=$old start older
+start idle
 version=$(field lac version)
 
 # listed NAME FILTER: waits until the hub's row of that workshop passes the filter
@@ -43,7 +40,7 @@ is_stored() { prints "$1" private_sql lille 'SELECT name, hex(value) FROM facts'
 hex() { printf %s "$1" | od -An -tx1 | tr -d ' \n' | tr a-f A-F; }
 
 listed lac ".version == \"$version\" and (.last_contact | startswith(\"2027-03-15\"))"
-listed older '.version == "1.5.0 or older" and .commune == "31555" and .last_contact != null'
+listed idle '.commune == "31555" and .last_contact != null'
 listed absent '.version == null and .last_contact == null'
 silent_are '' || fail "a false alert: $(silent)"
 
@@ -53,34 +50,20 @@ trac lac config set title "Atelier du Tarn" >/dev/null
 listed lac '.title == "Atelier du Tarn" and .commune == "81004" and .department == "81"'
 wait_for 90 "the directory follows" prints 'Atelier du Tarn.*Albi' visit "$site/workshops.csv"
 
-say "a restart keeps the last contact, also of a released node that records nothing"
-wait_for 90 "the contact is stored" is_stored 'connected older'
+say "a restart keeps the last contact, also of a node that records nothing"
+wait_for 90 "the contact is stored" is_stored 'connected idle'
 wait_for 90 "the listing is stored" is_stored "$(hex 'du Tarn')"
 stop lac
-stop older
+stop idle
 stop authority
 go_to 2027-04-10
-listed older '.last_contact | startswith("2027-03-15")'
+listed idle '.last_contact | startswith("2027-03-15")'
 silent_are '' || fail "a false alert: $(silent)"
 
 say "a month of silence raises an alert, until the workshop is back"
 go_to 2027-04-20
-silent_are 'lac, older, absent' || fail "the alert: $(silent)"
+silent_are 'lac, idle, absent' || fail "the alert: $(silent)"
 says 'tracd_last_contact_seconds{member="lac"} 18051' visit "$site/metrics"
 start lac
-wait_for 60 "the alert follows" silent_are 'older, absent'
-
-say "a workshop that returns to 1.5.0 is shown as such"
-stop lac
-go_to 2027-04-25
-BIN=$old start lac
-listed lac '.version == "1.5.0 or older" and .title == "Atelier du Tarn"'
-
-say "a hub of 1.5.0 accepts the listing"
-stop lac
-stop lille
-BIN=$old start lille
-trac lac config set title "Atelier d'Albi" >/dev/null
-start lac
-wait_for 60 "the released hub has stored the listing" is_stored "$(hex Albi)"
+wait_for 60 "the alert follows" silent_are 'idle, absent'
 check_all

@@ -4,7 +4,6 @@
 # By default it visits five days of four workshops. EVERY_DAY=1 visits each of 101 days with 13.
 # area: indicators
 # cost: heavy
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -104,9 +103,5 @@ assert_json ".workshops[] | select(.name == \"shop2\") | .recorded | startswith(
 says "at least" late trac east indicators I03
 says "not yet known" late trac east indicators I03 --from "${today%-*}"
 
-need_released
-for programs in "${released[@]:1}"; do
-	exits 0 late "$programs/trac" verify "$WORK/east/publication" --authority "$VKEY"
-done
 tests/lib/schema.py "$WORK/east/publication"/{schema.json,indicateurs.csv} || fail "not as in the schema"
 check_all

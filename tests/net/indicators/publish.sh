@@ -149,12 +149,12 @@ refused() {
 trac hub-a indicators --publish "$out/grows" --from "$last-01" --to "$last-06" >/dev/null
 trac hub-a indicators --publish "$out/grows" --from "$last-01" --to "$last-07" >/dev/null ||
 	fail "a later month does not take the place of the earlier ones"
-trac hub-a indicators I01 --publish "$out/month" --month "$last-03" >/dev/null 2>"$WORK/err" ||
+trac hub-a indicators --publish "$out/month" --month "$last-03" >/dev/null 2>"$WORK/err" ||
 	fail "$(cat "$WORK/err")"
 json_matches ".from == \"$last-03\" and .to == .from" trac hub-a verify "$out/month" --json ||
 	fail "--month is ignored"
 rm -r "$out/month"
-grep -q '^I01 has no effect' "$WORK/err" || fail "an indicator is silently ignored"
+refused 64 'Remove "I01"' I01 --publish "$out/month"
 rm -r "$out/grows"
 refused 77 'contains the indicators from' --publish "$out/year" --from "$last-02" --to "$last-12"
 echo mine >"$out/year/notes.txt"

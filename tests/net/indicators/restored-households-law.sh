@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
 # A law on random hand-overs, edits, undos, reports, backups and restores. After each report, the
 # hub's I03 of each month and département is at most the truth, and equals it if it is exact. It is
-# exact once every incomplete hand-over is completed. The hub is often the last released version.
+# exact once every incomplete hand-over is completed. The hub is often of version 1.6.0.
 # usage: restored-households-law.sh [SEED [MONTHS]]
 # area: indicators
 # cost: light
-# releases: newest
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -157,18 +156,15 @@ complete_all() {
 
 # --- the law ---
 
-# holds GROUPS [true]: with "true", nothing is incomplete. A hub of 1.5.0 calls a count exact
-# although a reported hand-over has no situation, so its status is believed only then.
+# holds GROUPS [true]: with "true", nothing is incomplete.
 holds() {
-	local is_believed=${2:-false}
-	[ "$hub_programs" != "$BIN" ] || is_believed=true
 	i03 "$1" | jq -e --arg truth "$(printf '%s\n' "${truth[@]}")" \
-		--argjson complete "${2:-false}" --argjson believed "$is_believed" '
+		--argjson complete "${2:-false}" '
 		[$truth | splits("\n") | split(" ") | select(.[2] == "low_income")] as $all
 		| def count($g): [$all[] | select((.[0] | startswith($g.month))
 			and .[1] == ($g.destination // .[1]))] | length;
 		all(.figures[]; count(.groups) as $n | (.numerator // 0) <= $n
-			and (.status != "exact" or .numerator == $n or ($believed | not)))
+			and (.status != "exact" or .numerator == $n))
 		and (($complete | not) or ([.figures[].numerator] | add // 0) == ($all | length)
 			and all(.figures[]; .status == "exact" or count(.groups) == 0))' >/dev/null
 }
@@ -195,7 +191,7 @@ next_month() {
 	stop authority
 	today=$(date -d "$today +1 month" +%F)
 	LATE_S=$(($(date -d "$today 12:00" +%s) - EPOCHSECONDS))
-	pick "$BIN" "${released[-1]}"
+	pick "$BIN" "$RELEASED"
 	hub_programs=$picked
 	BIN=$hub_programs start authority
 	start lac

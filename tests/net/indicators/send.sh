@@ -2,10 +2,9 @@
 # trac indicators send reports a workshop's households early, once in each month. The law: after any
 # sequence of hand-overs, undos, edits, early reports and new months, no hub counts more low-income
 # households than there are, and every hub counts them all after the regular report. One of the hubs
-# is the last released version.
+# is of version 1.6.0.
 # area: indicators
 # cost: light
-# releases: newest
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -25,7 +24,7 @@ trac lille config set publish_threshold 0 >/dev/null
 start lille
 start alpha
 stop authority
-declare -A programs=([authority]=${released[-1]} [lille]=$BIN [alpha]=$BIN)
+declare -A programs=([authority]=$RELEASED [lille]=$BIN [alpha]=$BIN)
 on() { BIN=${programs[$1]} trac "$@"; }
 BIN=${programs[authority]} start authority
 

@@ -1,13 +1,11 @@
 #!/usr/bin/env bash
-# Events without details are shown and counted by every released version, without a false statement.
+# Events without details are shown and counted without a false statement.
 # area: indicators
 # cost: light
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-need_released
 
 donor=73282932000074
 # life SERIAL EVENT...: records an arrival, and then each event on a day of its own
@@ -19,7 +17,7 @@ life() {
 	done
 }
 never_says() {
-	! grep -Ei "$1" "$WORK/out" || fail "${version:-this version} makes a false statement"
+	! grep -Ei "$1" "$WORK/out" || fail "trac makes a false statement"
 }
 counts() {
 	json_matches '[.figures[] | {(.id): .numerator}] | add
@@ -58,7 +56,7 @@ refused 65 donor_type trac shop record received serial=5CG0SHORT9 maker=HP origi
 	origin_commune=31254
 refused 65 place trac shop record --strict stocked "${device[@]}"
 
-say "this version calls them not stated"
+say "they are called not stated"
 says 'data erased; method not stated, no report' trac shop show 5CG0SHORT1
 says 'price not stated' trac shop show 5CG0SHORT2
 assert_json '.devices[0].locks == ["other"]' trac shop show 5CG0SHORT7 --json
@@ -76,27 +74,3 @@ if installed pdftotext; then
 	says 'not stated' pdftotext "$WORK/shop"/*.pdf -
 	never_says '\(null\)|\(\?\)|purge,'
 fi
-
-for version in "${!release[@]}"; do
-	say "a hub of version $version"
-	hub=hub-${version//./-}
-	next_port
-	BIN=${release[$version]}
-	trac "$hub" init hub --authority "$VKEY" --name "$hub" --peer "$JOIN" \
-		--listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT" >/dev/null
-	trac "$hub" member request -o "$WORK/$hub/request" >/dev/null
-	BIN=$TODAY trac authority member admit "$WORK/$hub/request" >/dev/null
-	start "$hub"
-	wait_for 30 "$hub has the events" shows "$hub" 5CG0SHORT8 transfer_sent
-	wait_for 30 "$hub counts them" counts "$hub"
-	for serial in 5CG0SHORT{1..8}; do
-		says "$serial" trac "$hub" show "$serial"
-		never_says "$false_words"
-	done
-	exits 0 trac "$hub" proof --donor $donor --year 2026 -o "$WORK/$hub"
-	if installed pdftotext; then
-		says 5CG0SHORT1 pdftotext "$WORK/$hub"/*.pdf -
-		never_says '\(null\)|purge,|\b0[.,]00 '
-	fi
-	stop "$hub"
-done

@@ -1,32 +1,30 @@
 #!/usr/bin/env bash
-# A succession replaces the authority's connection key. In a network without hubs, workshops of any
-# version that were off meanwhile connect again, without a command.
+# A succession replaces the authority's connection key. In a network without hubs, workshops that
+# were off meanwhile connect again, without a command.
 # area: keys
 # cost: light
-# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/keys/theft.bash
 . tests/net/keys/theft.bash
-need_released
 
 make_authority
 name_guardian
 make_node workshop lac
-released_version make_node workshop pont
+make_node workshop pont
 start lac
-released_version start pont
+start pont
 publishes lac authority 5CG8000001
 back_up lac
 each stop lac pont
 
-say "a released workshop misses one succession"
+say "a workshop misses one succession"
 prepare_succession
 complete_succession
 [ "$(trac authority join)" != "$JOIN" ] || fail "the connection key has not changed"
-released_version start pont
+start pont
 joined pont
 publishes pont authority 5CG8000002
 

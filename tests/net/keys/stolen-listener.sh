@@ -3,14 +3,12 @@
 # and replaces the keys. Its peers follow without a command, and the stolen copy is shut out.
 # area: keys
 # cost: light
-# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/keys/theft.bash
 . tests/net/keys/theft.bash
-need_released
 
 request_keys() { wait_for 60 "pont requests new keys" trac pont member rotate -o "$WORK/request"; }
 approve_keys() {
@@ -30,26 +28,26 @@ add_peer() {
 make_authority
 make_node workshop pont --commune 31555
 make_node workshop lac
-released_version make_node workshop rive
+make_node workshop rive
 each start pont lac
-released_version start rive
+start rive
 each joined pont lac
 next_port
 address=127.0.0.1:$PORT
 add_peer lac
-released_version add_peer rive
+add_peer rive
 trac pont record -q received 5CG8000001 type=laptop maker=HP donor_type=company donor='Ets Durand'
 wait_for 60 "the authority has the event" knows_all authority pont
 back_up pont
 steal pont
 wait_for 60 "the thief is connected" is_connected authority pont
 
-say "the replacement gets new keys; a released peer that was off follows"
+say "the replacement gets new keys; a peer that was off follows"
 restore pont
 request_keys
 each stop lac rive
 approve_keys
-released_version start rive
+start rive
 joined rive
 publishes rive authority 5CG8000002
 ! shows thief 5CG8000002 2>/dev/null || fail "the thief has the new event"
@@ -70,10 +68,6 @@ says 'Ets Durand' trac pont show 5CG8000001
 ! shows authority 5CG8000BAD 2>/dev/null || fail "the authority has the thief's event"
 back_up pont
 for name in authority pont lac; do wait_for 60 "$name has no alert" has_no_alert $name; done
-
-say "the released peer needs the new line"
-released_version exits 0 trac rive join "$(trac pont join)"
-publishes rive authority 5CG8000005
 
 say "the peering can be undone"
 exits 0 trac lac join --remove pont

@@ -5,8 +5,6 @@ echo 'correct horse battery staple' >"$WORK/passphrase"
 sealed=(--passphrase-file "$WORK/passphrase")
 
 each() { for name in "${@:2}"; do "$1" "$name"; done; }
-# shellcheck disable=SC2154  # need_released sets it
-released_version() { BIN=${release[1.4.0]} "$@"; }
 is_connected() { json_matches "any(.peers[]; .member == \"$2\")" trac "$1" peers --json; }
 has_no_alert() { json_matches '.alerts == []' trac "$1" status --json; }
 # publishes WORKSHOP SERVER SERIAL: a new event of the workshop reaches that server

@@ -2,7 +2,6 @@
 # A wrong hash.key is reported at a restore and at the start, and no data is deleted because of it.
 # area: keys
 # cost: waiting
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -10,39 +9,16 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
 
-day=$(date -d '97 days ago' +%F)
-record() {
-	trac shop record -q "$2" serial="$1" maker=HP date="$(date -d "$day -$3 days" +%F)" "${@:4}"
-}
 households_are() {
-	assert_json ".figures[0] | $1" trac shop indicators I03 --to "${day:0:7}" --json
+	assert_json ".figures[0] | $1" trac shop indicators I03 --to 2026-10 --json
 }
 totals() { private_sql shop "SELECT hex(value) FROM facts WHERE name GLOB 'forgotten/*'"; }
-has_total() { [ "$(totals)" ]; }
 use_key() { install -m 600 "$WORK/$1" "$WORK/shop/keys/hash.key"; }
 printf '%064d\n' 7 >"$WORK/wrong.key"
 
 say "version 1.2.0 stored no check value"
-need_released
-BIN=${release[1.2.0]}
-trac shop init standalone --name shop --commune 31555 >/dev/null
-start shop
-for serial in 5CG610{1..3}AAA; do
-	record "$serial" received 3 donor_type=company device_type=laptop
-	record "$serial" data_erased 2 medium.serial="WD$serial" medium.type=hdd level=clear \
-		technique=overwrite tool=nwipe verification=full verification_result=success \
-		result=success
-	record "$serial" refurbished_declared 1
-	trac shop "${GIFT[@]}" serial="$serial" date="$day" 'person=Odile Petit'
-done
-trac shop household --forget 5CG6101AAA >/dev/null
-stop shop
-start shop
-wait_for 30 "only a total remains of the first recipient" has_total
+open_stored no-check-value 1.2.0
 total=$(totals)
-trac shop backup -q "$WORK/backup"
-stop shop
-BIN=$TODAY
 cp "$WORK/shop/keys/hash.key" "$WORK/right.key"
 use_key wrong.key
 mv "$WORK/shop/keys" "$WORK/keys"
@@ -82,9 +58,7 @@ done
 
 say "the advice helps, and the check value is stored as soon as a lock has ended"
 use_key right.key
-BIN=${release[1.2.0]} start shop
 lock shop
-stop shop
 start shop
 ! has_check_value || fail "the lock has no effect"
 unlock

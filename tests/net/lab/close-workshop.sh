@@ -2,7 +2,6 @@
 # A workshop retires without losing events, stock or households, even for later hubs.
 # area: lab
 # cost: waiting
-# releases: 1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash

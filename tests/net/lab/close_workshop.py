@@ -1,9 +1,9 @@
-"""The scenario of close-workshop.sh. The workshop old runs version 1.3.0."""
-from lab import DAY, Node, expect, finish, need, network, pass_days, released, wait
+"""The scenario of close-workshop.sh."""
+from lab import DAY, Node, expect, finish, need, network, pass_days, wait
 
 STOCK, CARRIED = '5CG0000001', '5CG0000002'
 RETIRE = ('member', 'revoke', 'lac', '--reason', 'retired')
-server, lac, pont, old = network(0, 'lac', 'pont', 'old', programs={'old': released('1.3.0')})
+server, lac, pont = network(0, 'lac', 'pont')
 pont.add_peer(lac)
 
 
@@ -67,11 +67,6 @@ for node in server, pont:
            f'{node.name} shows one history of each device', seen)
 expect(not pont.status('own_disputes'), 'no dispute waits for the closed workshop')
 expect(not server.events('5CG0000003'), 'the revoked key adds nothing')
-
-# A released workshop cannot answer, but all members are connected.
-done = server.run('member', 'revoke', 'old', '--reason', 'retired', '--yes')
-expect(done.returncode == 0, 'a released workshop without households retires', done.text)
-old.stop()
 
 pass_days(45, server, pont)
 hub = Node('hub-1')

@@ -5,8 +5,8 @@ usage: nemesis.py SEED SECONDS HUBS
 Random faults (nemesis_faults.py) strike for SECONDS. Then the stories (nemesis_stories.py) admit
 and retire a workshop, restore the authority, cut off two peers, and fork a log.
 
-The workshops lac and pont are peers, and mont has a line that can become slow. The workshop val,
-or with an odd seed the first hub, runs version 1.2.0. The seed fixes the choices, not the timing.
+The workshops lac and pont are peers, and mont has a line that can become slow. The seed fixes
+the choices, not the timing.
 
 The laws, each of which must have examined at least one case:
   lookup     A lookup that lacks an event that was published a minute earlier says that it may be
@@ -24,10 +24,6 @@ The laws, each of which must have examined at least one case:
              is damaged.
   repair     After the documented repair, every certificate verifies, every server counts the
              devices that were really collected and given, and no node reports a problem.
-
-The node of 1.2.0 is exempt from lookup, record and repair, and its accusations are ignored: those
-are its known faults. It need not agree on a device that a workshop handled while its clock was
-wrong, or that a closed workshop left. Its I03d omits the devices with no recorded disk.
 """
 import collections
 import json
@@ -37,7 +33,7 @@ import time
 from lab import expect, finish, wait
 from nemesis_faults import Faults
 from nemesis_stories import PUBLISHED_S, Stories
-from nemesis_world import (HUBS, OLD, SECONDS, SEED, authority, awake, cases, everyone, examine,
+from nemesis_world import (HUBS, SECONDS, SEED, authority, awake, cases, everyone, examine,
                            now, reserved, servers, shops, violations)
 
 LAWS = 'lookup', 'record', 'progress', 'converge', 'durable', 'agree', 'innocent', 'repair'
@@ -95,7 +91,7 @@ class Workload:
             'send': lambda: shop.send(serial, other, '--json'),
             'give': lambda: shop.give(serial, '--json'),
         }[step]()
-        if shop not in self.faults.excused and shop.name != OLD:
+        if shop not in self.faults.excused:
             examine('record', not done.returncode, f'{shop.name}: {done.text}')
         if done.returncode:
             return False
@@ -133,9 +129,9 @@ class Workload:
             self.shown_by[one].add(node)
             if len(self.shown_by[one]) >= len(servers) - 1:
                 self.published_at.setdefault(one, now())
-        cases['complete lookups'] += node.name != OLD and reply['complete']
-        if node.name != OLD and any(self.published_at.get(one, asked_at) < asked_at - PUBLISHED_S
-                                    for one in self.acknowledged[serial] - ids):
+        cases['complete lookups'] += reply['complete']
+        if any(self.published_at.get(one, asked_at) < asked_at - PUBLISHED_S
+               for one in self.acknowledged[serial] - ids):
             examine('lookup', not reply['complete'], f'{node.name}, {serial}, {reply["hubs"]}')
 
 
@@ -162,27 +158,26 @@ def check_devices(work):
             examine('durable', sorted(entries.values()) == sorted(ids), f'{node.name}, {serial}')
         # Of two versions of a disputed device, a workshop lists its own first.
         states = {node.name: str(sorted(f'{d["state"]} {d["data"]} {d["holder"]}' for d in devices))
-                  for node, devices in zip(everyone, answers)
-                  if node.name != OLD or serial not in work.misdated | work.inherited}
+                  for node, devices in zip(everyone, answers)}
         examine('agree', len(set(states.values())) == 1, f'{serial}: {states}')
 
 
-def check_servers(work):
+def check_servers():
     def find_differences(server):
         own, expected = (
-            collections.Counter(map(str, one.json('alarms')['alarms'] + [
-                figure for figure in one.json('indicators', '--all')['figures']
-                if server.name != OLD or figure['id'] != 'I03d'])) for one in (server, authority))
+            collections.Counter(map(str, one.json('alarms')['alarms']
+                                    + one.json('indicators', '--all')['figures']))
+            for one in (server, authority))
         return list((own - expected) + (expected - own))
 
-    for server in [one for one in servers[1:] if one.name != OLD or not work.misdated]:
+    for server in servers[1:]:
         examine('agree', wait(lambda s=server: not find_differences(s)),
                 f'{server.name}: {find_differences(server)}')
 
 
 def check_innocence(forked):
     for node in everyone:
-        words = ('bug:', *ACCUSATIONS * (node.name != OLD))
+        words = ('bug:', *ACCUSATIONS)
         lines = [line for line in node.log().splitlines() if any(word in line for word in words)]
         forks = {fork['log'] for fork in node.status('forks') or []}
         examine('innocent', not lines and forks <= forked, f'{node.name}: {forks} {lines[:3]}')
@@ -192,7 +187,7 @@ def check_innocence(forked):
 
 def check_repair(work):
     given = sum(step == 'give' for _, step in work.place.values())
-    for server in [one for one in servers if one.name != OLD]:
+    for server in servers:
         for name, truth in ('I01', len(work.place)), ('I03t', given):
             # A wrong date can split a device's history, or hide one of its steps.
             def is_true(server=server, name=name, truth=truth):
@@ -201,7 +196,7 @@ def check_repair(work):
 
             examine('repair', wait(is_true, 60),
                     f'{server.name}: {name} is not {truth}: {server.figure(name, *ALWAYS)}')
-    for node in [one for one in everyone if one.name != OLD]:
+    for node in everyone:
         done = node.certify()
         checked = node.run('verify', done.pdf) if done.pdf else done
         examine('repair', not checked.returncode, f'certificate of {node.name}: {checked.text}')
@@ -227,10 +222,10 @@ def main():
     faults.end_all()
     check_convergence()
     check_devices(work)
-    check_servers(work)
+    check_servers()
     check_innocence(stories.forked)
     check_repair(work)
-    for shop in [one for one in shops if one.name != OLD]:
+    for shop in shops:
         serial = f'END{shop.number}00001'
         examine('record', wait(lambda s=shop, n=serial: not s.receive(n).returncode), shop.name)
     expect(cases['complete lookups'], 'some lookups were complete')

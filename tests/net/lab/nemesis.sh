@@ -3,7 +3,6 @@
 # usage: nemesis.sh [SEED SECONDS HUBS]
 # area: lab
 # cost: waiting
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash

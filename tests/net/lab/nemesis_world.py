@@ -3,13 +3,11 @@ import collections
 import sys
 import time
 
-from lab import network, released
+from lab import network
 
 SEED, SECONDS, HUBS = map(int, sys.argv[1:])
-OLD = 'hub-1' if HUBS and SEED % 2 else 'val'
 
-everyone = network(HUBS, 'lac', 'pont', 'mont', 'val', lines=['mont'],
-                   programs={OLD: released('1.2.0')})
+everyone = network(HUBS, 'lac', 'pont', 'mont', 'val', lines=['mont'])
 servers, shops = everyone[:-4], everyone[-4:]
 lac, pont, mont, _ = shops
 authority = servers[0]

@@ -2,7 +2,6 @@
 # After the documented repair of a fork, all nodes count the chosen history and verify it.
 # area: lab
 # cost: waiting
-# releases: 1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash

@@ -3,9 +3,7 @@
 The authority gets the history that is discarded. The hub gets the beginning of the chosen one, and
 only the peer gets its end, which therefore is not in the evidence.
 """
-import subprocess
-
-from lab import expect, finish, firewall, need, network, released, unplugged, wait
+from lab import expect, finish, firewall, need, network, unplugged, wait
 
 COMMON, LOST, EARLY, LATE = (f'5CG000000{i}' for i in range(4))
 server, hub, lac, pont = network(1, 'lac', 'pont')
@@ -74,7 +72,4 @@ for node in lac, hub:
 lac.restore()
 expect(wait(lambda: not lac.status('quarantine') and lac.figure('I01').get('numerator') == 4, 60),
        'a backup from before the fork gets the closed log back', lac.figure('I01'))
-old = subprocess.run([f'{released("1.3.0")}/trac', 'verify', '--authority',
-                      f'{hub.home}/authority.vkey', done.pdf], capture_output=True, text=True)
-expect(old.returncode == 2, 'version 1.3.0 rejects it, as doc/spec/bundle.md says', old.stderr)
 finish()

@@ -2,7 +2,6 @@
 # A restored authority learns its members from any of them, and never forks the member log.
 # area: lab
 # cost: waiting
-# releases: 1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash

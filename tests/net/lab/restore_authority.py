@@ -1,7 +1,7 @@
-"""The scenario of restore-authority.sh. The network has no hub, and val runs version 1.3.0."""
+"""The scenario of restore-authority.sh. The network has no hub."""
 import shutil
 
-from lab import SEALED, Node, expect, finish, need, network, released, wait
+from lab import SEALED, Node, expect, finish, need, network, wait
 
 server, = network(0)
 
@@ -38,7 +38,7 @@ lac.start()
 mont = Node('mont').join(server)
 server.back_up()
 lac.stop()
-val = Node('val', programs=released('1.3.0')).join(server)
+val = Node('val').join(server)
 need(lambda: val.status('members_size') == server.status('members_size'), 'val has the list')
 size = server.status('members_size')
 val.stop()

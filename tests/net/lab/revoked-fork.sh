@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# A fork of a revoked member's log takes nothing from its past, and released nodes stay connected.
+# A fork of a revoked member's log takes nothing from its past.
 # area: lab
 # cost: waiting
-# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/environment.bash

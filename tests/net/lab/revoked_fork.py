@@ -1,15 +1,12 @@
 """The scenario of revoked-fork.sh.
 
-Two workshops run from older disk images while their peer is off, and are revoked: lac by version
-1.4.0, and mont by this version. The log of mont goes on after the version that the authority keeps.
-The hub runs version 1.4.0 throughout.
+Two workshops run from older disk images while their peer is off, and are revoked. The log of mont
+goes on after the version that the authority keeps.
 """
-from lab import BIN, expect, finish, need, network, released, wait
+from lab import expect, finish, need, network, wait
 
 COMMON, HIDDEN, LATE, KEPT = range(4)
-OLD = released('1.4.0')
-server, hub, lac, mont, pont = network(1, 'lac', 'mont', 'pont',
-                                       programs={'server': OLD, 'hub-1': OLD})
+server, hub, lac, mont, pont = network(1, 'lac', 'mont', 'pont')
 
 
 def serial(node, number):
@@ -63,9 +60,7 @@ need(lambda: count(server)[0] == 6, 'the authority has the second histories')
 lac.stop()
 mont.stop()
 server.trac('member', 'revoke', 'lac', '--reason', 'misbehaved')
-server.stop()
-server.programs = BIN
-server.start().trac('member', 'revoke', 'mont', '--reason', 'misbehaved')
+server.trac('member', 'revoke', 'mont', '--reason', 'misbehaved')
 server.stop()
 hub.start()
 mont.start().receive(serial(mont, LATE))
@@ -77,14 +72,9 @@ need(lambda: server.events(serial(mont, LATE)) and has_members(hub), 'the server
 pont.start()
 need(lambda: all(len(forks(node)) == 2 for node in (server, hub, pont)), 'all find the forks')
 for node in server, pont:
-    expect(wait(lambda n=node: forks(n) == {'lac': False, 'mont': True}
-                and count(n) == (4, 'at_least'), 30),
-           f'{node.name} keeps the past of mont, and gives a bound', (forks(node), count(node)))
-expect(count(server, '--member', 'mont') == (3, 'exact'), 'the number of mont is exact')
-expect(server.figure('I06').get('status') != 'exact', 'no ratio is exact', server.figure('I06'))
-for done in pont.certify(), pont.run('evidence'):
-    expect('trac member settle lac' in ' '.join(done.text.split()), 'the advice names the command',
-           done.text)
+    expect(wait(lambda n=node: forks(n) == {'lac': True, 'mont': True}, 30),
+           f'{node.name} has settled both forks', forks(node))
+expect_count(6, 'the histories that the authority had count')
 size = server.status('members_size')
 for node, name in (server, 'pont'), (server, 'nobody'), (pont, 'lac'):
     expect(node.run('member', 'settle', name).returncode and server.status('members_size') == size,
@@ -110,8 +100,5 @@ for node in server, pont:
 
 pont.receive(serial(pont, LATE))
 expect(wait(lambda: has_members(hub) and hub.events(serial(pont, LATE)), 30)
-       and address(hub) == address(pont) == before, 'version 1.4.0 follows the member log')
-expect(count(hub)[0] == 3, 'it omits both histories, as doc/spec/compatibility.md says', count(hub))
-pont.trac('show', serial(pont, LATE), '--proof', 'later.bundle')
-expect(hub.run('verify', 'later.bundle').returncode == 0, 'its verifier accepts the member log')
+       and address(hub) == address(pont) == before, 'the choice changes no address')
 finish()

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import threading
 
-from lab import SLOW, WORK, expect, finish, firewall, need, network, released, unplugged
+from lab import BIN, SLOW, WORK, expect, finish, firewall, need, network, unplugged
 
 MB = 1000000
 
@@ -58,7 +58,7 @@ def transfer(owner, reader, size, what, meanwhile=lambda name: None):
 def on_terminal(node, *words):
     """Returns what trac prints on a terminal."""
     master, terminal = pty.openpty()
-    with subprocess.Popen([*node.enter, f'{node.programs}/trac', '--home', node.home, *words],
+    with subprocess.Popen([*node.enter, f'{BIN}/trac', '--home', node.home, *words],
                           env=node.env, stdout=terminal, stderr=terminal):
         os.close(terminal)
         printed = b''
@@ -130,22 +130,5 @@ def causes():
     expect('no data has arrived from lac' in silent, 'silence is named', silent)
 
 
-def with_released():
-    old = released('1.2.0')
-    _, lac, pont, ancien = network(0, 'lac', 'pont', 'ancien', lines=['lac'],
-                                   programs={'server': old, 'ancien': old})
-    lac.line.shape(**SLOW)
-    transfer(lac, pont, MB // 2, 'through a relay of 1.2.0')
-    transfer(ancien, lac, MB // 2, 'from an owner of 1.2.0')
-    lac.line.shape(**dict(SLOW, kbit=64))
-    transfer(ancien, lac, 3 * MB // 10, 'from an owner of 1.2.0 at 64 kbit/s')
-    # This comes last, because TCP would remember the high speed, and overrun the slow line.
-    lac.line.shape()
-    for owner, reader in (lac, ancien), (ancien, lac):
-        done = fetch(reader, share(owner, reader, MB), owner)
-        expect(not done.returncode, f'{reader.name} fetches from {owner.name}', done.text)
-
-
-{'directions': both_directions, 'interrupted': interrupted, 'causes': causes,
- 'released': with_released}[sys.argv[1]]()
+{'directions': both_directions, 'interrupted': interrupted, 'causes': causes}[sys.argv[1]]()
 finish()

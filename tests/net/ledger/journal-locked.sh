@@ -3,7 +3,6 @@
 # acknowledged after a restart in that state must survive a kill.
 # area: ledger
 # cost: waiting
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -31,29 +30,7 @@ shows shop 5CG2000003 received || fail "an acknowledged event is lost"
 has_once shop 5CG1000002 "Paul Morel"
 
 say "an upgrade recovers the event that version 1.2.0 would have skipped"
-need_released
-for _ in 1 2 3 4 5; do
-	stop shop
-	rm -rf "$WORK"/shop*
-	BIN=${release[1.2.0]} trac shop init standalone --name shop --commune 31555 >/dev/null
-	BIN=${release[1.2.0]} start shop
-	trac shop "${GIFT[@]}" serial=5CG1000000
-	trac shop "${GIFT[@]}" serial=5CG1000001
-	commit shop
-	lock shop
-	# Every ten seconds, a hand-over needs the lock.
-	trac shop "${GIFT[@]}" serial=5CG1000002 || { unlock && continue; }
-	receive shop 5CG2000001
-	receive shop 5CG2000002
-	stop shop
-	BIN=${release[1.2.0]} start shop
-	receive shop 5CG2000003
-	crash shop
-	unlock
-	copies=$(grep -c 5CG2000003 "$WORK/shop/store/data.mdb" || true)
-	start shop
-	shows shop 5CG2000003 received || fail "the upgrade loses an acknowledged event"
-	# That version may have committed before the kill.
-	[ "$copies" != 0 ] || break
-done
+open_stored locked-journal 1.2.0
+start shop
+shows shop 5CG2000003 received || fail "the upgrade loses an acknowledged event"
 check_all

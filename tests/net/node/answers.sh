@@ -25,13 +25,13 @@ start alpha
 wait_for 20 "alpha is linked" field_is alpha links 1
 
 say "the scanner, in French"
-printf '%s\n' 5CG8123ABD HP '' '' '' '' portable 5CG8123ABD '' '' HP 840 S4EUNX0M715 '' 256 \
-	5CG8123ABD '' '' '' 5CG8123ABD 8 '' '' '' '' '' '' 3 1 5CG8123ABD '' '' 5CG8123ABD '' '' \
-	5CG8123ABD '' '' 5CG8123ABD '' 'vente solidaire' 120 '' '' '' '' quitter |
+printf '%s\n' 5CG8123ABD HP 1 '' 1 '' portable 5CG8123ABD 2 '' HP 840 S4EUNX0M715 '' 256 \
+	5CG8123ABD 3 1 '' 5CG8123ABD 8 4 S4EUNX0M715 1 '' 3 1 5CG8123ABD 5 0 5CG8123ABD 6 6 \
+	5CG8123ABD 7 '' 5CG8123ABD 8 'vente solidaire' 120 '' 'ménage modeste' '' '' quitter |
 	LANGUAGE=fr trac alpha scan >"$WORK/scan" || fail "$(cat "$WORK/scan")"
 said() { grep -q -- "$1" "$WORK/scan" || fail "not said: $1; but: $(cat "$WORK/scan")"; }
 said "jamais effacé"
-said 'effacement (type inconnu, simple (clear), réécriture, inconnu, complète, réussi)'
+said 'effacement (S4EUNX0M715, .*réécriture, inconnu, complète, réussi)'
 said 'déclaré reconditionné (6.mois)'
 said 'appareil remis (vente solidaire, 120,00.€, bénéficiaire, ménage modeste, 31)'
 said '8 événements enregistrés'

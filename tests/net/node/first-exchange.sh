@@ -9,12 +9,12 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
-stop_all() {
+stop_nodes() {
 	local status=$? name
 	for name in lac pont; do trac "$name" stop &>/dev/null || true; done
 	return "$status"
 }
-trap 'stop_all && true; cleanup' EXIT
+trap 'stop_nodes && true; cleanup' EXIT
 
 admit() { exits 0 trac "$1" join --yes "$(trac authority invite "$1" --commune 31555 --quiet)"; }
 run_node() { TRAC_HOME=$WORK/authority exits 0 "$BIN/tracd-run" --background --home "$WORK/$1"; }

@@ -1,16 +1,14 @@
 #!/usr/bin/env bash
-# A network whose only server is the founder's node has everything that a hub provides, also for
-# released versions. A hub can be added later.
+# A network whose only server is the founder's node has everything that a hub provides. A hub can
+# be added later.
 # area: node
 # cost: light
-# releases: 0.1.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=UTC
 late_clock || exit 0
-need_released
 
 page() { visit -f -H 'Host: trac.example.org' "http://$PAGES$1"; }
 counts_households() {
@@ -34,10 +32,7 @@ VKEY=$(<"$WORK/authority/authority.vkey")
 JOIN="$(field authority link_key)@$ADDRESS"
 make_node workshop alpha --commune 31555
 make_node workshop beta --commune 46042
-make_node workshop old --commune 81004
-older old
 start beta
-BIN=${release[0.1.0]} start old
 
 say "a workshop refurbishes six devices for households"
 start alpha
@@ -65,7 +60,6 @@ says alpha trac authority workshops
 
 say "lookups"
 wait_for 30 "beta finds a device" shows beta 5CG8SERV01 made_available
-BIN=${release[0.1.0]} wait_for 30 "the oldest version finds it" trac old show 5CG8SERV01
 
 say "public pages and open data"
 says "$NETWORK" page /verify
@@ -82,11 +76,6 @@ trac alpha proof --donor 552081317 --year 2025 -o "$WORK/proof" --quiet
 says "This certificate is genuine" trac beta verify "$WORK"/proof/*.pdf
 grep -q '^Cosigned: *no third party has cosigned' "$WORK/out" || fail "$(<"$WORK/out")"
 says "has no hub that cosigns" pdftotext "$WORK"/proof/*.pdf -
-for old in "${released[@]:2}"; do
-	not_called_forged "$old" "$WORK"/proof/*.pdf "$VKEY"
-done
-trac alpha show 5CG8SERV01 --proof "$WORK/bundle" >/dev/null
-for old in "${released[@]}"; do exits 0 "$old/trac" verify "$WORK/bundle" --authority "$VKEY"; done
 
 say "attachments travel between workshops"
 echo "battery report" >"$WORK/report.txt"
@@ -127,6 +116,4 @@ trac alpha proof --donor 552081317 --year 2025 -o "$WORK/proof" --quiet
 says "Cosigned:    lille" trac alpha verify "$WORK"/proof/*.pdf
 wait_for 60 "the hub counts the households" counts_households lille 6
 counts_households authority 6 || fail "the server counts them differently now"
-stop old
-rm -r "$WORK/old"   # this version has never opened its store
 check_all

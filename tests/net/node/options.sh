@@ -90,5 +90,5 @@ for program in tracd tracd-run tracd-net tracd-http tracd-sql tracd-admin; do
 	[ ! -e "$BIN/$program" ] || exits 64 "$BIN/$program" --nonsense 3</dev/null </dev/null
 done
 refused 64 'needs a directory' "$BIN/tracd-run" --background --home
-refused 0 "'--nonsense' is unknown" \
+refused 64 "invalid argument '--nonsense'" \
 	"$BIN/tracd-run" --background --nonsense "--home=$WORK/authority"

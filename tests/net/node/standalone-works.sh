@@ -2,7 +2,6 @@
 # A standalone workshop records, signs, certifies, erases names and restores its backups.
 # area: node
 # cost: light sanitized
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -84,10 +83,3 @@ start lac
 wait_for 20 "the repaired log is signed" is_signed lac
 shows lac 5CG8123ABG made_available || fail "the repair lost later events"
 check_all
-
-need_released
-for old in "${released[@]}"; do
-	exits 0 "$old/trac" --home "$WORK/donor" verify "$WORK/first.bundle" \
-		--authority "$WORK/lac/authority.vkey"
-	not_called_forged "$old" "$WORK/first.pdf" "$WORK/lac/authority.vkey"
-done

@@ -3,32 +3,13 @@
 # Files that a released version imported in the zone of its machine still count as recorded.
 # area: node
 # cost: light
-# releases: 1.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+# shellcheck source=tests/net/node/zones.bash
+. tests/net/node/zones.bash
 
-sed 's,2026/11/22 22:,2026/07/22 09:,; s/Sun Nov 22 22:\(.*\) UTC/Wed Jul 22 09:\1 CEST/' \
-	tests/vectors/bench/erasure/nwipe033-sda-dodshort.log >"$WORK/wipe.log"
-# The second time is just before the change to summer time.
-printf '%s\n' kind,date,serial,maker,place 'stocked,22/07/2026 10:30,5CG8ZONE01,HP,shop' \
-	'stocked,29/03/2026 01:30,5CG8ZONE02,HP,shop' >"$WORK/times.csv"
-printf '%s\n' kind,serial,maker,place stocked,5CG8ZONE03,HP,shop >"$WORK/undated.csv"
-touch -d 2026-07-23T08:00Z "$WORK/undated.csv"
-
-# workshop NAME COMMUNE
-workshop() {
-	trac "$1" init standalone --name "$1" --commune "$2" >/dev/null
-	start "$1"
-	exits 0 trac "$1" record received PC0TEST7 maker=Lenovo donor=21310555400017 \
-		donor_type=company date=2026-07-20
-}
-import_all() {
-	exits 0 trac "$1" import --own-disks "$WORK/wipe.log" "${@:2}"
-	exits 0 trac "$1" import "$WORK/times.csv" --date-order day-first </dev/null
-	exits 0 trac "$1" import "$WORK/undated.csv" --date mtime </dev/null
-}
 # has_time NODE DEVICE KIND TIME
 has_time() {
 	local time
@@ -74,14 +55,9 @@ done
 set_date now
 
 say "what 1.3.0 imported on a server in UTC is not recorded again"
-need_released
-BIN=${release[1.3.0]}
-workshop old 31555
-import_all old
-size=$(field old own_size)
-stop old
-BIN=$TODAY
+open_stored machine-zone 1.3.0
 start old
+size=$(field old own_size)
 import_all old
 exits 0 trac old import --again
 field_is old own_size "$size" || fail "$size events became $(field old own_size)"

@@ -1,15 +1,12 @@
 #!/usr/bin/env bash
-# The hub's public address reaches certificates, the application and an offline workshop, in a
-# network that also has nodes of version 1.0.0.
+# The hub's public address reaches certificates, the application and an offline workshop.
 # area: pages
 # cost: light
-# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 may_be_apart || exit 0
-need_released
 
 label_has() { json_matches ".code | startswith(\"$2\")" trac "$1" label new --json; }
 lists() { [[ $(visit --fail "$pages/workshops.csv") == *"$1"* ]]; }
@@ -25,12 +22,11 @@ pages=http://127.0.0.1:$PORT
 next_port
 make_node hub lille --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT" --http "${pages#*//}"
 next_port
-make_node hub old-hub --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
-for node in alpha old offline; do make_node workshop $node --commune 59350; done
+make_node hub metz --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
+for node in alpha beta offline; do make_node workshop $node --commune 59350; done
 publish_contact alpha
 publish_contact offline
-for node in lille alpha; do start $node; done
-for node in old-hub old; do BIN=${release[1.0.0]} start $node; done
+for node in lille metz alpha beta; do start $node; done
 start offline unshare -rn
 
 say "the application says that there is no address"
@@ -57,17 +53,17 @@ say "a USB drive carries the address one way, and the contact the other way"
 mkdir "$WORK/stick"
 exchange offline lille
 exchange offline
-BIN=${release[1.0.0]} exchange old-hub old
+exchange metz beta
 exchange lille
 wait_for 30 "the offline workshop has the address" label_has offline https://lille.example/d/
 wait_for 30 "the hub lists the offline workshop's contact" lists offline@atelier.example
 
 say "the hub keeps the listings on disk"
-saved_listings() { [ "$(private_sql lille "SELECT count(*) FROM facts WHERE name LIKE 'listing %'")" = 4 ]; }
+saved_listings() { [ "$(private_sql lille "SELECT count(*) FROM facts WHERE name LIKE 'listing %'")" = 6 ]; }
 wait_for 30 "the hub has saved them" saved_listings
 stop lille
 start lille
 lists offline@atelier.example || fail "the contact is lost"
-lists '"old"' || fail "the workshop of version 1.0.0 is not listed"
-wait_for 30 "the old nodes still replicate" shows old-hub 5CG8123ABC received
+lists '"beta"' || fail "the workshop without a contact is not listed"
+wait_for 30 "the other hub replicates" shows metz 5CG8123ABC received
 check_all

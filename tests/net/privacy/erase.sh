@@ -42,7 +42,7 @@ hub lyon
 make_node workshop alpha --commune 59350
 start alpha
 make_node workshop beta --commune 59350 --http 127.0.0.1:0
-older beta
+keep_all_logs beta
 start beta
 record received serial=5CG8ERASE1 maker=HP label="PC-$NAME" origin=external donor_type=company \
 	device_type=laptop lot="$NAME"
@@ -174,7 +174,7 @@ wait_for 30 "a person is told that there is nothing" silence nobody-at-all
 
 say "a new node gets the log as it is"
 make_node workshop gamma --commune 59350
-older gamma
+keep_all_logs gamma
 start gamma
 wait_for 30 "it has all" tells gamma 5CG8ERASE1 '"data": "failed"'
 silent gamma || fail "the name came to a new node"

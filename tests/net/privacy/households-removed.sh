@@ -3,15 +3,12 @@
 # workshop, once that is switched on. Figures are what they were, and old proofs hold.
 # area: privacy
 # cost: waiting sanitized
-# releases: 0.3.0 0.3.0-early
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=UTC
 late_clock || exit 0
-need_released
-old=${release[0.3.0-early]}
 
 figures() { trac "$1" indicators --member alpha --json --to 2026-11 "${@:3}" >"$WORK/$2.json"; }
 # as_before NODE [--by GROUP]
@@ -22,36 +19,21 @@ as_before() {
 same() { figures alpha before && as_before lille; }
 says() { grep -q -- "$3" <(trac "$1" show "$2" --json); }
 
-make_older_network
-start_hubs lille
-make_node workshop alpha --commune 31555
-make_node workshop beta --commune 46042
-older beta
-
-say "a released tracd has recorded lives, a need and an opinion"
-older alpha
-BIN=$old start alpha
-tests/lib/hand_overs.py lives 120 >"$WORK/events"
-BIN=$old trac alpha record --no-names - <"$WORK/events" >/dev/null
+open_stored shared-households 0.3.0-early
+for node in authority lille; do start $node; done
 given=$(tests/lib/hand_overs.py given "$WORK/events" serial 0)
-BIN=$old trac alpha record --quiet need_requested need=n-7f3a9c21 device_type=laptop \
-	public=low_income date=2026-10-01
-BIN=$old trac alpha record --quiet satisfaction_recorded serial="$given" maker=HP score=4 \
-	answers=1 grid=fne-1 date=2026-11-30
-BIN=$old wait_for 60 "the hub has all" field_is lille entries "$(BIN=$old field alpha entries)"
-grep -q '^alpha .*older version' <(trac lille members) || fail "nobody knows who has to update"
 for by in "" month destination,public; do figures lille "before$by" ${by:+--by "$by"}; done
 trac lille show "$given" --proof "$WORK/old.bundle" >/dev/null
 trac lille indicators --publish "$WORK/published" --from 2026-09 --to 2026-11 >/dev/null
-start beta
-wait_for 60 "beta has it" says beta "$given" ccas-muret
-stop beta
-stop alpha
+stop lille # It would keep the counters of that snapshot in its memory.
+start lille
 
-say "all are updated, and nothing moves by itself"
-hubs_read_sums authority lille
+say "nothing moves by itself, and new households stay out of the log at once"
 start alpha
-wait_for 60 "alpha has heard it" trac alpha show lille/1
+trac alpha record --quiet made_available serial=5CGNEW0001 maker=HP mode=donation department=31 \
+	recipient_type=final_user public=precarious
+wait_for 60 "the hub has the hand-over" shows lille 5CGNEW0001
+! says lille 5CGNEW0001 precarious || fail "the hub reads a new household"
 says lille "$given" ccas-muret || fail "it has moved without being asked"
 
 say "switched on, households leave the log, also after a kill, and the hub counts the same"
@@ -87,11 +69,10 @@ start beta
 wait_for 60 "no file of beta has it" is_gone beta
 if says beta "$given" '"public"'; then fail "beta reads for whom it was"; fi
 
-say "a proof of before holds, the new one lacks nothing of it, and a released trac believes it"
+say "a proof of before holds, and the new one lacks nothing of it"
 trac lille show "$given" --proof "$WORK/new.bundle" >/dev/null
 trac beta verify "$WORK/old.bundle" >/dev/null
 trac beta verify "$WORK/new.bundle" --known "$WORK/old.bundle" >"$WORK/out" || fail "$(<"$WORK/out")"
-"$old/trac" verify "$WORK/new.bundle" --authority "$VKEY" >"$WORK/out" || fail "$(<"$WORK/out")"
 
 say "prices stay, too, when that is switched on: the cap is judged at the workshop alone"
 echo 'keep_prices = "yes"' >>"$WORK/alpha/tracd.conf"

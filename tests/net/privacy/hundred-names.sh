@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 make_authority
 for name in alpha beta; do
 	make_node workshop "$name" --commune 31555
-	older "$name"
+	keep_all_logs "$name"
 	start "$name"
 done
 enter_web alpha

@@ -20,7 +20,7 @@ said() { grep -qF -- "$2" <(trac "$1" show --detail 5CG8301XYZ | tr -s ' \n' ' '
 make_authority
 for name in alpha beta; do
 	make_node workshop "$name" --commune 31555
-	older "$name"
+	keep_all_logs "$name"
 	start "$name"
 done
 joined alpha

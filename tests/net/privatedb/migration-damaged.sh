@@ -2,23 +2,16 @@
 # A zeroed block in the files of a released version costs only its own lines, and is reported.
 # area: privatedb
 # cost: light sanitized
-# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/privatedb/old_home.bash
 . tests/net/privatedb/old_home.bash
-need_released
 home=$WORK/alpha
 
-make_authority
-make_node workshop alpha --commune 31555
-BIN=${release[0.3.0]}
-start alpha
-fill_home alpha 100
-stop alpha
-BIN=$TODAY
+open_stored text-files 0.3.0
+start authority
 for i in {100..299}; do
 	echo "p-000$i Person Number$i" >>"$home/bench/people"
 	printf '2026-06-01\t5CG7000%s\tscratched\n' "$i" >>"$home/bench/notes"

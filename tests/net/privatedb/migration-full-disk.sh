@@ -2,7 +2,6 @@
 # A migration that meets a full disk loses nothing, and completes once there is room.
 # area: privatedb
 # cost: light sanitized
-# releases: 0.3.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 if [ -z "${SMALL_DISK:-}" ]; then
@@ -16,17 +15,9 @@ fi
 . tests/net/lib.sh
 # shellcheck source=tests/net/privatedb/old_home.bash
 . tests/net/privatedb/old_home.bash
-need_released
 
-make_authority
-make_node workshop alpha --commune 31555
-BIN=${release[0.3.0]}
-start alpha
-fill_home alpha 20
-stop alpha
-stop authority
+open_stored text-files 0.3.0
 add_bench_files alpha
-BIN=$TODAY
 mkdir "$WORK/disk"
 mount -t tmpfs -o size=24m none "$WORK/disk"
 home=$WORK/disk/alpha
@@ -57,8 +48,8 @@ for free_kib in 0 100 200 300 400 600; do
 	if [ -e "$home/bench/people" ]; then
 		interrupted=$((interrupted + 1))
 		grep -qiE 'space|full' "$WORK/tracd.log" || fail "no reason: $(cat "$WORK/tracd.log")"
+		has_people_or_refuses disk/alpha
 	fi
-	says 'Anne Guivarch' trac disk/alpha people
 	rm "$WORK/disk/ballast"
 	run_tracd
 	private_rows disk/alpha | diff "$WORK/expected" - ||

@@ -2,7 +2,6 @@
 # A migration that is killed before any flush, rename or removal ends with the same database.
 # area: privatedb
 # cost: light sanitized
-# releases: 0.3.0
 # usage: migration-killed.sh [STEP]    kills at every STEP-th of these calls
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
@@ -10,21 +9,13 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/privatedb/old_home.bash
 . tests/net/privatedb/old_home.bash
-step=${1:-5}
-need_released
+step=${1:-2}
 build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c
 preload=$WORK/kill_at.so
 home=$WORK/alpha
 
-make_authority
-make_node workshop alpha --commune 31555
-BIN=${release[0.3.0]}
-start alpha
-fill_home alpha 20
-stop alpha
-stop authority
+open_stored text-files 0.3.0
 add_bench_files alpha
-BIN=$TODAY
 mkdir "$WORK/original"
 cp -a "$home" "$home.fence" "$WORK/original"
 
@@ -38,7 +29,6 @@ outcome() {
 	stop alpha
 	private_rows alpha
 	(cd "$home" && find bench private households -type f ! -name 'private.db*.new*' | sort)
-	cat "$home"/bench/before-database/{people,notes,texts,acts}
 }
 has_ended() { ! kill -0 "$1" || trac alpha status; }
 
@@ -53,10 +43,10 @@ for ((at = 1; ; at += step)); do
 	kill -9 "$pid" 2>/dev/null || true
 	wait "$pid" 2>/dev/null || true
 	if grep -q 'files were moved' "$home/tracd.log"; then break; fi
-	says 'Anne Guivarch' trac alpha people
+	has_people_or_refuses alpha
 	outcome >"$WORK/actual"
 	diff "$WORK"/{expected,actual} || fail "killed at call $at: the result differs"
 	kills=$((kills + 1))
 done 2> >(grep -v ' Killed ' >&2)
-((kills * step >= 30)) || fail "only $kills kills fell into the migration"
+((kills * step >= 15)) || fail "only $kills kills fell into the migration"
 say "$kills kills, each with the same result"

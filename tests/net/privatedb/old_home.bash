@@ -1,31 +1,20 @@
 # shellcheck shell=bash
-# Fills a home through the programs in $BIN, which are those of a released version.
+# Shared by the tests of homes that have their private data in text files.
 
 workshop() { tests/net/privatedb/workshop.py "$@"; }
-has_command() { prints "^  $1 " "$BIN/trac" help; }
 
-# fill_home NAME DEVICES: uses every kind of private data that the version has
-fill_home() {
-	local list=$WORK/$1.csv
-	mkdir -p "$WORK/reports"
-	echo '{"written": "by no tool"}' >"$WORK/reports/unknown.txt"
-	exits 65 trac "$1" import "$WORK/reports"
-	receive "$1" 5CG8000001
-	has_command web || return 0
-	printf '%s\n' 'N° de série;Marque;Date de collecte;Donateur' \
-		'5CG8000002;HP;13/03/2026;Mairie de Labège' \
-		'5CG8000003, 5CG8000004;HP;13/03/2026;Mairie de Labège' >"$list"
-	printf '%s\n' kind=received donor_type=local_authority >"$WORK/map"
-	trac "$1" import --map "$WORK/map" --donor 21310395500018 "$list" &>/dev/null </dev/null || true
-	has_command note || return 0
-	exits 0 trac "$1" note 5CG8000001 'charnière cassée'
-	exits 0 trac "$1" note 5CG8000001 'no charger'
-	exits 0 trac "$1" people --add 'Anne Guivarch'
-	exits 0 trac "$1" people --add 'Nguyễn Văn An'
-	exits 0 trac "$1" people --role 'équipe du mardi'
-	trac "$1" household --help &>/dev/null || return 0
-	workshop events 0 "$2" | trac "$1" record -q - &>/dev/null
-	exits 0 trac "$1" household "$(workshop serial 3)" --forget
+# answers: prints what the commands of $VERSION can report of the private data of alpha
+answers() {
+	local device
+	trac alpha review --json | jq -c '[.. | objects | select(.number) | {number, file, why}]'
+	is_since 0.3.0-early || return 0
+	trac alpha people --json | jq -c .people
+	trac alpha note 5CG8000001 --json | jq -c '[.. | objects | select(.text) | .text]'
+	is_since 0.3.0 || return 0
+	for device in $(workshop serial 0) $(workshop serial 3) $(workshop serial 59); do
+		trac alpha household "$device" --json | jq -c .events || true
+		trac alpha show "$device" --json | grep -o 'VivoBook[^"]*\|don Guiv[^"]*'
+	done
 }
 
 # add_bench_files NAME: the files that version 0.3.0 writes from its web pages and prompts
@@ -46,4 +35,10 @@ add_bench_files() {
 private_rows() {
 	private_sql "$1" .dump | grep -v '^INSERT INTO \(history\|migrated_files\)' |
 		sed "s/^\(INSERT INTO facts VALUES('forgotten\/[0-9]*'\),.*/\1/" | sort
+}
+
+# has_people_or_refuses NODE: trac never shows a part of the private data as if it were all
+has_people_or_refuses() {
+	trac "$1" people &>"$WORK/people" || true
+	grep -qE 'Anne Guivarch|restart tracd' "$WORK/people" || fail "$(<"$WORK/people")"
 }

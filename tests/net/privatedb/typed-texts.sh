@@ -1,9 +1,7 @@
 #!/usr/bin/env bash
-# What is typed stays at its workshop, where it is shown, found and saved; others see codes. Also
-# programs of released versions record so.
+# What is typed stays at its workshop, where it is shown, found and saved; others see codes.
 # area: privatedb
 # cost: light sanitized
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -12,7 +10,7 @@ cd "$(dirname "$0")/../../.."
 make_authority
 for name in alpha beta; do
 	make_node workshop "$name" --commune 31555
-	older "$name"
+	keep_all_logs "$name"
 	start "$name"
 done
 # shown NAME DEVICE TEXT: whether trac show says it there
@@ -51,7 +49,7 @@ grep -q "Tregarantec mars 2026" <(trac alpha lot) || fail "no lot is listed"
 code=$(trac beta show 5CG8301XYZ --json | sed -n 's/.*"lot": "\(x-[a-z]*\)".*/\1/p' | head -n 1)
 grep -q 5CG8301XYZ <(trac beta lot "$code") || fail "beta does not find the lot by its code"
 
-say "who gets a device and types its lot means the same one, at today's nodes and released ones"
+say "who gets a device and types its lot means the same one"
 trac beta record --quiet received "${device[@]}" origin=network lot="don Tregarantec"
 [ "$(trac beta show 5CG8301XYZ --json | grep -c '"lot": "don Tregarantec"')" = 2 ] ||
 	fail "beta has two lots for one: $(trac beta show 5CG8301XYZ --json | grep '"lot"')"
@@ -119,64 +117,12 @@ shown alpha 5CG8301XYZ "Tregarantec mars 2026" || fail "the lot did not come bac
 shown alpha 5CG8301XYZ "EliteBook 840 Guivarch" || fail "the model did not come back"
 wait_for 60 "alpha goes on" field_is alpha quarantine false
 
-say "programs of released versions record here as before"
-need_released
-count=0
-for old in "${released[@]}"; do
-	# the first trac takes no answers of a newer tracd
-	"$old/trac" --home "$WORK/alpha" status >/dev/null 2>&1 || continue
-	count=$((count + 1))
-	serial=5CG8302AB$count
-	"$old/trac" --home "$WORK/alpha" record --kind received serial="$serial" maker=HP origin=network \
-		lot="arrivage-tregarantec-2026" >/dev/null
-	grep -q arrivage-tregarantec-2026 <("$old/trac" --home "$WORK/alpha" lot) ||
-		fail "$old does not list its lot"
-	shown alpha "$serial" arrivage-tregarantec-2026 || fail "the lot of $old is not shown"
-done
-[ "$count" -ge 1 ] || fail "no released trac works here"
-
-say "a partner with a released tracd has one lot with alpha, whoever named it first"
-# by NUMBER COMMAND...: runs a command with the programs of that version
-by() { local BIN=${released[$1]}; "${@:2}"; }
-is_in() { grep -q "$2" <(trac alpha lot "$1"); }
-for i in "${!released[@]}"; do
-	node=old$i lot=palette-kerbrat-$i
-	by "$i" trac "$node" init workshop --authority "$VKEY" --name "$node" --peer "$JOIN" \
-		--commune 59350 >/dev/null
-	by "$i" trac "$node" member request -o "$WORK/request" >/dev/null
-	trac authority member admit "$WORK/request" >/dev/null
-	by "$i" start "$node"
-	# it says the lot in clear, so alpha does, too
-	by "$i" trac "$node" record --quiet --no-names --kind received serial=5CG8303AB"$i" maker=HP \
-		origin=external donor_type=company lot="$lot" 2>/dev/null ||
-		by "$i" trac "$node" record --quiet --kind received serial=5CG8303AB"$i" maker=HP \
-			origin=external donor_type=company lot="$lot"
-	wait_for 60 "alpha has it" shown alpha 5CG8303AB"$i" "$lot"
-	trac alpha record --quiet received serial=5CG8304AB"$i" maker=HP origin=network lot="$lot"
-	wait_for 60 "$node has that" by "$i" shown "$node" 5CG8304AB"$i" "$lot"
-	[ "$(trac alpha stock --lot "$lot" | grep -c 5CG8304AB)" = 1 ] || fail "alpha has another lot"
-	# alpha named this one: the partner knows it by its code, and need not type it
-	wait_for 60 "$node knows the lot" by "$i" shown "$node" 5CG8301XYZ "$code"
-	by "$i" trac "$node" record --quiet --kind received serial=5CG8301XYZ maker=HP origin=network
-	wait_for 60 "alpha knows where it is" shown alpha 5CG8301XYZ "\"$node\""
-	shown alpha 5CG8301XYZ "Tregarantec mars 2026" || fail "alpha has lost its lot"
-	# it types the code of the delivery note, or the name that it was told
-	for typed in "$other:8" "tri Guivarch:9"; do
-		serial=5CG830${typed#*:}AB$i
-		by "$i" trac "$node" record --quiet --no-names --kind received serial="$serial" maker=HP \
-			origin=external donor_type=company lot="${typed%:*}" 2>/dev/null ||
-			by "$i" trac "$node" record --quiet --kind received serial="$serial" maker=HP \
-				origin=external donor_type=company lot="${typed%:*}"
-		wait_for 60 "alpha has $serial" shown alpha "$serial" "tri Guivarch"
-	done
-	is_in "tri Guivarch" 5CG8308AB"$i" || fail "the code denotes another lot at alpha"
-	# Without a common donor or device, the name alone does not show that the lot is alpha's.
-	! is_in "tri Guivarch" 5CG8309AB"$i" || fail "the partner's own lot has joined alpha's"
-	by "$i" stop "$node"
-done
+say "a partner that types the code of the delivery note means the lot of alpha"
+trac beta record --quiet received serial=5CG8308AB1 maker=HP origin=external donor_type=company \
+	lot="$other"
+wait_for 60 "alpha has the device in its lot" prints 5CG8308AB1 trac alpha lot "tri Guivarch"
 logs_without tregarantec
 
-# This comes last, because the oldest versions cannot copy a log with a redacted entry.
 say "what is erased is known by its code only"
 trac alpha erase --name quelennec --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 if grep -rqsi quelennec "$WORK/alpha"; then fail "the file of texts still has it"; fi

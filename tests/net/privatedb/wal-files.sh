@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Rows that are only in the WAL survive a backup, a crash, a repair and a downgrade, and an old WAL
-# is never applied to another database.
+# Rows that are only in the WAL survive a backup, a crash and a repair, and an old WAL is never
+# applied to another database.
 # area: privatedb
 # cost: heavy
-# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -119,34 +118,7 @@ else
 	say "not possible: this machine gives no mount namespaces"
 fi
 
-say "version 1.0.0 takes over after a clean stop, and reads a backup"
-need_released
-add Cadiou
-give 5CG2222AAA 'Client Deux'
-exits 0 trac shop backup "$WORK/newer"
-crash
-# It cannot open a WAL, and leaves it unchanged.
-BIN=${release[1.0.0]} exits 74 trac shop people
-start shop
-stop shop
-BIN=${release[1.0.0]}
-exits 0 trac shop restore --check "$WORK/newer"
-start shop
-knows Cadiou
-says 'Client Deux' trac shop household 5CG2222AAA
-BIN=$TODAY exits 0 trac shop people --add 'Anne Riou'
-knows Riou
-check_all
-
-say "after an upgrade, trac 1.0.0 works for a day, and then tracd turns the WAL on"
-trac upgraded init standalone --name upgraded --commune 31555 >/dev/null
-start upgraded
-stop upgraded
-BIN=$TODAY start upgraded
-exits 0 trac upgraded people --add 'Anne Riou'
-stop upgraded
-BIN=$TODAY
-late_clock || exit 0
-start upgraded env LATE_S=90000 "LD_PRELOAD=$LATE"
-[ -e "$WORK/upgraded/bench/private.db-wal" ] || fail "there is no WAL"
-says 'Anne Riou' trac upgraded people
+say "a database of 1.0.0 gets its WAL at the first start"
+open_stored network 1.0.0
+start solo
+wait_for 20 "there is a WAL" test -e "$WORK/solo/bench/private.db-wal"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A workshop ignores the answer to a lookup in which a hub has altered another member's event.
+# A workshop ignores the answer to a lookup in which a hub has altered another member's event. It
+# accepts a genuine answer, also one with the fields of a later release.
 # area: query
 # cost: light
 set -euo pipefail

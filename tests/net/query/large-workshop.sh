@@ -27,9 +27,10 @@ wait_for 60 "the sums of households are saved" has_saved
 say "one request searches a log that has more events than a request may read"
 /usr/bin/python3 - "$WORK/alpha/tracd.sock" <<'END' || fail "the search reads all events"
 import socket, sys
+from control_socket import framed
 with socket.socket(socket.AF_UNIX) as s:
     s.connect(sys.argv[1])
-    s.sendall(b'\0\0\0\x09\xe2\x02\x06\x0a\x04zzqq')  # words { text: "zzqq" }
+    s.sendall(framed(b'\xe2\x02\x06\x0a\x04zzqq'))  # words { text: "zzqq" }
     reply = s.makefile('rb')
     sys.exit(reply.read(int.from_bytes(reply.read(4), 'big')) != b'\xe2\x02\0')  # words {}
 END

@@ -3,7 +3,6 @@
 # DEVICES=5000 LINE='2000 40' runs the same at full size.
 # area: query
 # cost: heavy
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -35,6 +34,4 @@ say "the entries have $entries bytes"
 ((BYTES <= entries * 3 / 2)) || fail "beta downloaded entries twice"
 nobody_is_accused
 
-need_released
-"${release[1.2.0]}/trac" verify "$PDF" --authority "$VKEY" --json >"$WORK/verified"
-assert_json '.attestation.state == "complete"' cat "$WORK/verified"
+assert_json '.attestation.state == "complete"' trac nobody verify "$PDF" --authority "$VKEY" --json

@@ -2,7 +2,6 @@
 # An upgraded workshop links the private codes of 1.0.0, so that every node finds the devices.
 # area: query
 # cost: light sanitized
-# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -10,37 +9,19 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/query/coded.bash
 . tests/net/query/coded.bash
 
-need_released
-upgrade() {
-	stop "$1"
-	start "$1"
-}
+open_stored private-serials 1.0.0
+for node in authority hub spare alpha beta; do start $node; done
 
-BIN=${release[1.0.0]}
-make_authority
-start_hubs hub spare
-start_workshops alpha beta
-send_failed alpha PFOMEGA1 DISKOMEGA7
-accept PFOMEGA1
-send_failed alpha QUELENNEC WDX12345678
-record alpha 5CG8123ABC 02 received origin=external donor_type=company label=PC-CHERIF
-settle alpha beta
-refused 1 "no event" trac authority show PFOMEGA1
-
-say "upgraded workshops find the devices through hubs of 1.0.0, which join the histories too"
-BIN=$TODAY
+say "every workshop finds the devices"
 start_workshops gamma
-for name in alpha beta; do upgrade "$name"; done
 for node in gamma alpha beta; do
 	wait_for 60 "$node has one history" is_failed "$node" PFOMEGA1 beta
 done
 for typed in DISKOMEGA7:beta QUELENNEC:alpha; do
 	wait_for 60 "gamma finds ${typed%:*}" is_failed gamma "${typed%:*}" "${typed#*:}"
 done
-BIN=${release[1.0.0]} wait_for 30 "1.0.0 agrees" is_failed authority "$(code_of PFOMEGA1)" beta
 
-say "an upgraded hub finds them, and a device that is received now has one history"
-upgrade hub
+say "a hub finds them, and a device that is received now has one history"
 accept QUELENNEC
 for typed in PFOMEGA1 DISKOMEGA7 QUELENNEC; do
 	wait_for 60 "the hub finds $typed" is_failed hub "$typed" beta
@@ -53,14 +34,14 @@ says PFOMEGA1 pdftotext "$WORK/proof"/*.pdf -
 
 say "only serial numbers are linked, and only once"
 size=$(field alpha own_size)
-upgrade alpha
+stop alpha
+start alpha
 field_is alpha own_size "$size" || fail "a restart has recorded more links"
 for text in PFOMEGA QUELENNEC DISKOMEGA "$(code_of PCCHERIF | cut -c3-)"; do
 	logs_lack "$text" || fail "$text is in a log"
 done
 
 say "a link is redacted with its name, and the history stays whole"
-for node in spare authority; do upgrade "$node"; done
 for node in alpha beta; do
 	wait_for 60 "$node erases the name" trac "$node" erase --name PFOMEGA1 --yes
 	wait_for 60 "a hub has approved" json_matches '.erased > 0 and .waiting == 0' \

@@ -56,6 +56,7 @@ for language in en fr; do
 			wait_for 30 "alpha knows of the shipment" shows alpha "$serial" transfer_sent
 			set -- "$serial"
 			;;
+		edited) set -- "$serial" model=X250 ;;
 		disk_received | medium_received) set -- "WX12AB$((++n))" ;;
 		handed_back)
 			succeeds_after_one_error given "$serial"
@@ -120,7 +121,7 @@ refused 65 'belongs to several devices' "${record[@]}" graded "$serial" grade=a
 exits 0 "${record[@]}" graded "$serial" maker=Dell grade=a
 assert_json '.devices | length == 2' trac alpha show "$serial" --json
 
-say "a wipe is of the only disk, and must name one of several"
+say "a wipe is of the only disk, and counts for none of several unless it names one"
 wipe=(level=clear technique=overwrite tool=nwipe verification=full result=success)
 arrives
 exits 0 "${record[@]}" described "$serial" medium.serial=S4EUNX0M701 medium.type=ssd
@@ -130,7 +131,10 @@ refused 65 'is a part of a device' "${record[@]}" stored S4EUNX0M701 place=store
 arrives
 exits 0 "${record[@]}" described "$serial" medium.serial=S4EUNX0M702 medium.type=ssd \
 	medium.serial=WX12A3456702 medium.type=hdd
-refused 65 'WX12A3456702' "${record[@]}" wiped "$serial" medium.type=ssd "${wipe[@]}"
+refused 65 ambiguous_disk "${record[@]}" wiped "$serial" "${wipe[@]}" medium.type=other --strict
+assert_json '.warnings[0].code == "ambiguous_disk"' \
+	"${record[@]}" wiped "$serial" "${wipe[@]}" medium.type=other --json
+assert_json '.devices[0].data == "to_erase"' trac alpha show "$serial" --json
 
 say "a reserved device serves its request"
 exits 0 trac alpha requests add device_type=laptop public=precarious person=Benali --json

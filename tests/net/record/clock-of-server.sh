@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
 # One server with a wrong clock causes warnings, but never stops a workshop, with 0, 1 or 2 hubs.
-# Neither does a paused virtual machine. Servers of 1.2.0 report their time too.
+# Neither does a paused virtual machine.
 # area: record
 # cost: light
-# releases: 1.2.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -73,10 +72,8 @@ wait_for 60 "alpha is connected again" field_is alpha links 3
 works
 wait_for 60 "all clocks agree" agrees alpha
 
-say "servers of 1.2.0"
-need_released
+say "two servers contradict the workshop"
 stop lyon
-BIN=${release[1.2.0]} restart_at $((14 * 3600)) authority lille
 restart_at $((3 * DAY)) alpha
 wait_for 20 "alpha is contradicted" has_clock_alert alpha "shows [^ ]*\. Set the clock\."
 refused 65 "trac recover --clock" arrive alpha 5CG0000003

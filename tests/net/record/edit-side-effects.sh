@@ -77,11 +77,12 @@ is_logged "Marguerite Pro" || fail "--no-names was ignored"
 exits 0 trac shop record edited JPA6000FFF maker=Dell --strict
 refused 0 "stay private" "${correct[@]}" "agreement=Fonds Gisele" --no-names
 
-say "a mistyped field changes nothing, and a partial success is reported"
+say "a mistyped field changes nothing"
 arrive CND7000GGG 1
 refused 65 modle trac shop record edited CND7000GGG maker=Dell modle=E7470 </dev/null
 records 0 edit CND7000GGG maker=HP
-refused 0 "maker of CND7000GGG was corrected" rec edited CND7000GGG 2 maker=Dell device_type=laptop
+refused 65 "is a field of an event" rec edited CND7000GGG 2 maker=Dell device_type=laptop
+records 0 edit CND7000GGG maker=HP
 
 say "a retry that names a person"
 rec received VNB8000HHH 1 maker=HP donor_type=individual device_type=laptop id=arrival

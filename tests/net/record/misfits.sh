@@ -71,10 +71,10 @@ has_events 5CG0000AAA tested 0 && has_events 5CG0000AAA graded 0 && has_events 5
 typed wiped 5CG0000BBB <<<y || fail "a yes is refused: $(<"$WORK/screen")"
 ordinary tested 5CG0000BBB passed type=laptop
 
-say "a script at a terminal, and a complete event, get no question"
+say "a script at a terminal gets no question, and a person gets it for a complete event too"
 script -qec "'$BIN/trac' --home '$WORK/shop' record wiped 5CG0000CCC; exit \$?" /dev/null \
 	</dev/null >"$WORK/screen" || fail "a script is questioned: $(<"$WORK/screen")"
-typed graded serial=5CG0000DDD grade=a </dev/null || fail "$(<"$WORK/screen")"
+questioned 'has not arrived here' graded serial=5CG0000DDD grade=a
 
 say "a device that is expected back arrives"
 for device in 5CG1000LEN 5CG1000REN 5CG1000PAR 5CG1000GIV; do ready $device; done

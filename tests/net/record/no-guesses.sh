@@ -2,7 +2,6 @@
 # trac record signs only what was stated, and says what it has understood.
 # area: record
 # cost: light sanitized
-# releases: 1.4.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -96,11 +95,10 @@ for language in en fr; do
 	has_event "5CD1234X$language" '.kind == "weee_handed_over"'
 done
 
-say "a command that version 1.4.0 has recorded for a lot records nothing again"
-need_released
-exits 0 record received 5CG4000AAA 5CG4000BBB maker=HP lot=L1
-wipe=(record wiped --lot L1 medium.type=hdd technique=overwrite tool=nwipe verification=full
-	result=success --json)
-BIN=${release[1.4.0]} assert_json '.recorded == 2' trac alpha "${wipe[@]}"
-assert_json '.recorded == 0 and .repeated == 2' trac alpha "${wipe[@]}"
 check_all
+
+say "a command that version 1.4.0 has recorded for a lot records nothing again"
+open_stored lot-command 1.4.0
+start alpha
+assert_json '.recorded == 0 and .repeated == 2' record wiped --lot L1 medium.type=hdd \
+	technique=overwrite tool=nwipe verification=full result=success date=2027-01-15 --json

@@ -34,8 +34,8 @@ counts I03n 1
 say "a pipe ends a loan, and gives the laptop away without a wipe"
 ready 5CG8305EEE
 rec lent 5CG8305EEE 9 "${HOUSEHOLD[@]}"
-printf '%s\n' 5CG8305EEE returned loan_ended 5CG8305EEE made_available donation final_user \
-	low_income 31 '' | trac shop scan &>"$WORK/said"
+printf '%s\n' 5CG8305EEE returned loan_ended 5CG8305EEE made_available made_available \
+	donation final_user low_income 31 '' | trac shop scan &>"$WORK/said"
 assert_json '.devices[0].state == "distributed"' trac shop show 5CG8305EEE --json
 grep -q 'CAREFUL: never wiped' "$WORK/said" || fail "no warning: $(cat "$WORK/said")"
 

@@ -125,7 +125,7 @@ say "verbs, too"
 [[ $(trac alpha aide) = *'record what happened'* ]] || fail "aide is not help"
 
 say "the scanner"
-printf '%s\n' S5CG7777XYZ made_available 'vente solidaire' 20 '' '' '' '' quit |
+printf '%s\n' S5CG7777XYZ made_available made_available 'vente solidaire' 20 '' 1 '' '' quit |
 	trac alpha scan >"$WORK/scan"
 grep -q '20.00 EUR' "$WORK/scan" || fail "20 is not 20 euros: $(cat "$WORK/scan")"
 shows 5CG7777XYZ '20.00 EUR'

@@ -4,7 +4,6 @@
 # returned the later ones.
 # area: replication
 # cost: waiting sanitized
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -54,21 +53,4 @@ if warned lille 'Nothing is published'; then fail "it is told for ever"; fi
 receive alpha SERIAL0003
 wait_for 20 "lille vouches for three" vouched alpha SERIAL0003
 wait_for 20 "it counts on" grown "$after"
-
-say "released versions, of which the first counts nothing, leave no store that seems old today"
-today=$BIN serial=3
-need_released
-for old in "${released[@]}"; do
-	serial=$((serial + 1))
-	stop lille
-	BIN=$old
-	start lille
-	field_is lille quarantine false || fail "the released version stumbles over the count"
-	BIN=$today receive alpha SERIAL000$serial
-	BIN=$today wait_for 20 "it vouches for one more" vouched alpha SERIAL000$serial
-	stop lille
-	BIN=$today
-	start lille
-	field_is lille quarantine false || fail "what the released version cosigned is taken for old"
-done
 check_all

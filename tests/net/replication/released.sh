@@ -1,10 +1,8 @@
 #!/usr/bin/env bash
-# Nodes of each released version and of this one form a network, with either
-# version at the centre: they link, admit members, exchange all logs, vouch, find
-# each other's devices and revoke.
+# Nodes of 1.6.0 and of this version form a network, with either version at the centre: they
+# connect, admit members, exchange all logs, cosign, find each other's devices and revoke.
 # area: replication
 # cost: waiting sanitized
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -58,13 +56,8 @@ exchange() {
 	record "$1" "5CG7Y${1^^}" donor="$donor"
 	by "$1" wait_for 20 "it is published" field_is "$1" published_size 2
 	by "$1" trac "$1" proof --donor "$donor" --year 2025 --out "$WORK/$1.proof" >/dev/null
-	local pdf=$WORK/$1.proof/proof-$donor-2025.pdf verifier=${version[authority]}
-	if [ "$verifier" != "$TODAY" ] && grep -qa '^%# tracd proof' "$pdf"; then
-		not_called_forged "$verifier" "$pdf" "$VKEY"
-		verifier=$TODAY
-	fi
-	"$verifier/trac" verify "$pdf" --authority "$VKEY" --json >"$WORK/said" ||
-		fail "the proof does not verify"
+	"${version[authority]}/trac" verify "$WORK/$1.proof/proof-$donor-2025.pdf" --authority "$VKEY" \
+		--json >"$WORK/said" || fail "the proof does not verify"
 	grep -q '"devices": 1,' "$WORK/said" || fail "$(cat "$WORK/said")"
 }
 
@@ -108,7 +101,6 @@ network() {
 	done
 	if [ "$centre" = "$TODAY" ]; then made_anew; fi
 	say "a revocation reaches all"
-	# Early releases have no --yes.
 	wait_for 20 "same is retired" trac authority member revoke same --reason retired
 	for node in lille "${rims[@]}"; do by "$node" wait_for 20 "$node knows it" revoked "$node"; done
 	for node in authority lille same "${rims[@]}"; do stop "$node"; done
@@ -116,13 +108,11 @@ network() {
 }
 
 top=$WORK
-for old in "${released[@]}"; do
-	say "authority and hub released, a workshop of today"
-	network "$old" "$TODAY"
-	WORK=$top
-done
-say "authority and hub of today, a workshop of each release"
-network "$TODAY" "${released[@]}"
+say "authority and hub of 1.6.0, a workshop of today"
+network "$RELEASED" "$TODAY"
+WORK=$top
+say "authority and hub of today, a workshop of 1.6.0"
+network "$TODAY" "$RELEASED"
 
 say "a home of a released version opens with today's programs, whole"
 for node in "${rims[@]}"; do

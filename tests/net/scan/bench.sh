@@ -80,16 +80,16 @@ scan() { printf '%s\n' "$@" | trac alpha scan --lot BENCH-1 >"$WORK/out" 2>&1; }
 said() { grep -q -- "$1" "$WORK/out" || fail "not said: $1; but: $(tail -c 2000 "$WORK/out")"; }
 
 say "a device is received, identified and wiped by scanning"
-scan 5CG7XK2001 HP received '' '' '' laptop '' || fail "$(cat "$WORK/out")"
+scan 5CG7XK2001 HP received '' company '' laptop '' || fail "$(cat "$WORK/out")"
 said 'recorded: 1 event'
 field_is alpha own_size 1 || fail "not one event"
-scan TRAC:5CG7XK2001 '' '' HP 'EliteBook 840' WD-0001 nvme 256GB '' quit
+scan TRAC:5CG7XK2001 identified '' HP 'EliteBook 840' WD-0001 nvme 256GB '' quit
 said 'LAPTOP HP, serial 5CG7XK2001'
 said 'Received at .*; data: unknown'
 said 'last: .*, received'
-scan 5CG7XK2001 data_erased '' '' purge crypto_erase nwipe full success '' ||
+scan 5CG7XK2001 data_erased '' '' crypto_erase nwipe full success '' ||
 	fail "$(cat "$WORK/out")"
-said 'data erased (NVMe, purge' # The pipe has stated no number.
+said 'data erased (NVMe, crypto erase' # The pipe has stated no number.
 said 'data: to be erased'
 trac alpha show --detail 5CG7XK2001 >"$WORK/out"
 said 'data: erased'
@@ -99,10 +99,9 @@ say "a label, a double scan, what is taken back"
 # as a scanner for French keyboards types the address on an English computer
 typed=$(tr '1234567890aqzwmAQZWM./:-' '!@#$%^&*()qawz;QAWZ:<>.6' <<<"https://trac.example/d/$label")
 scan "$typed" received '' company '' tablet "$label" stocked storeroom \
-	"$label" "$label" '<' "$label" stocked '' TRAC-UNDO '' quit
+	"$label" "$label" '<' TRAC-UNDO '' quit
 said 'earlier event for this device is still waiting'
 said 'already selected'
-said 'not recorded twice'
 said 'Undone'
 trac alpha show --detail "$typed" >"$WORK/out"
 said 'held by: .*alpha'
@@ -118,14 +117,15 @@ said 'pending events (1) were not recorded'
 field_is alpha own_size 4 || fail "what was not sent is recorded"
 
 status=0
-scan 5CG7XK2009 HP received '' '' || status=$?
+scan 5CG7XK2009 HP received '' || status=$?
 [ "$status" = 64 ] || fail "lines that end within an event: exit $status"
 said 'in the middle of an event for device 5CG7XK2009'
 field_is alpha own_size 4 || fail "half an event is recorded"
 
 say "what was scanned in one breath keeps its order"
-scan 5CGORDER01 HP received '' '' '' laptop 5CGORDER01 audited '' '' 5CGORDER01 stocked '' \
-	5CGORDER01 graded '' 5CGORDER01 transfer_sent beta '' 5CGORDER01 lost '' '' ||
+scan 5CGORDER01 HP received '' company '' laptop 5CGORDER01 audited reuse '' \
+	5CGORDER01 stocked '' 5CGORDER01 graded a 5CGORDER01 transfer_sent beta ownership \
+	5CGORDER01 lost loss '' ||
 	fail "$(cat "$WORK/out")"
 said 'recorded: 6 events'
 trac alpha show 5CGORDER01 --json | grep -o '"kind": "[a-z_]*"' | sed 's/.*: //' | tr -d '"' |
@@ -138,7 +138,7 @@ printf '%s\n' 5CG7XK2001 test_fonctionnel '<' '<' quitter |
 said "numéro de série (?.: aide)"
 said 'PORTABLE HP'
 said '  1.alimentation, .*3.clavier'
-said 'ne marche pas.? Plusieurs.: 1,2 (Entrée.: tout marche)'
+said 'ne marche pas.? Plusieurs.: 1,2 (0.: tout marche)'
 
 say "one event for a lot, but for two"
 for i in 1 2 3 4 5; do

@@ -42,25 +42,26 @@ said 'tested, does not work: keyboard, battery'
 said 'next step: repaired'
 scan alpha 5CG8400AA3 refurbished_declared '<' quit
 said 'found broken and not repaired: keyboard, battery'
-said '(Enter: repaired)'
+said 'next step: repaired'
 said "CAREFUL: never wiped"
 said 'repeat your choice to override'
-unsaid 'Pending:'
-# both repairs, the test after them, then Enter: its disk comes first
-scan alpha 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' '' '' 5CG8400AA3 '' '' 5CG8400AA3 '<' '' quit
+unsaid 'Record:'
+# After both repairs and a test, its disk comes first.
+scan alpha 5CG8400AA3 repaired '' success '' 5CG8400AA3 repaired '' success '' \
+	5CG8400AA3 tested 0 5CG8400AA3 '<' '' quit
 said 'repaired (keyboard, success)'
 said 'repaired (battery, success)'
 said 'tested, everything works'
 said 'next step: data erased'
 scan alpha 5CG8400AA3 '<' quit
-said '(Enter: data erased)'
+said 'next step: data erased'
 
 say "a computer that another workshop has was received from there"
 wait_for 60 "beta holds all" field_is beta entries "$(field alpha entries)"
-scan beta 5CG8400AA3 '' '' '' quit
+scan beta 5CG8400AA3 transfer_received '' '' quit
 said 'at Atelier Garonne'
-said '(Enter: transfer received)'
-said 'Pending: 5CG8400AA3, received (other workshop, laptop)'
+said 'next step: transfer received'
+said 'Record: 5CG8400AA3, received (other workshop, laptop)'
 trac beta show 5CG8400AA3 >"$WORK/out"
 said 'at Atelier Ariège'
 wait_for 60 "alpha confirms the shipment" trac alpha disputes --confirm 5CG8400AA3 --quiet
@@ -69,7 +70,7 @@ say "what is no answer: the same code again, the next device, a misread one"
 scan alpha CZC6TST888 CZC6TST888 CZC6TST889 '' stocked shop '' quit
 said 'already selected'
 said 'Nothing was recorded for CZC6TST888'
-said 'Pending: CZC6TST889, put in stock'
+said 'Record: CZC6TST889, put in stock'
 scan alpha "(CG_'ààQQ\"" '<' quit
 said 'was read as 5CG8400AA3'
 said 'LAPTOP HP, serial 5CG8400AA3'
@@ -79,10 +80,10 @@ said 'LAPTOP HP, serial 5CG8400AA3'
 
 say "what was recorded by mistake is taken back"
 size=$(field alpha own_size)
-scan alpha CZC6TST889 lost '' '' CZC6TST890 HP stocked shop '' quit
+scan alpha CZC6TST889 lost lost loss '' CZC6TST890 HP stocked shop '' quit
 scan alpha annuler 2 '' annuler 2 yes annuler '' quit     # of another session
-said '1. .*serial CZC6TST890 (HP), put in stock'
-said '2. .*serial CZC6TST889.*, lost'
+said '1. .*CZC6TST890, put away'
+said '2. .*CZC6TST889, lost'
 said 'Undone: .*CZC6TST889.*, lost'
 unsaid '[0-9]\. .*did not'                 # a correction is no mistake to choose
 field_is alpha own_size $((size + 3)) || fail "not two events and a correction"
@@ -91,10 +92,10 @@ trac alpha show CZC6TST889 >"$WORK/out"
 said 'In stock at'
 
 say "to which workshop: by number or title, and no name that nobody has"
-scan alpha CZC6TST889 transfer_sent 'atelier ariege' '' '' quit
+scan alpha CZC6TST889 transfer_sent transfer_sent 'atelier ariege' possession '' quit
 said '1.Atelier.Ariège'
 said 'transfer sent (beta, possession)'
-scan alpha CZC6TST890 HP transfer_sent 'atelier garonne' arieje 1 '' '<' quit
+scan alpha CZC6TST890 transfer_sent transfer_sent 'atelier garonne' arieje 1 possession n quit
 said 'you entered this workshop itself'
 said 'Did you mean Atelier Ariège?'
 said 'transfer sent (beta, possession)'
@@ -128,6 +129,18 @@ field_is alpha own_size "$size" || fail "recorded without a yes"
 asked 5CG8300AAA HP stocked storeroom '<' shop y ^C || true
 said 'recorded: 1 event'
 field_is alpha own_size $((size + 1)) || fail "not recorded at once"
+
+say "a pipe gets the questions and warnings of a terminal"
+questions() { grep -o '^[A-Z][^?:]*[?:]' "$WORK/out"; }
+answers=(5CG8300AZA HP received donor school '' laptop n 5CG8300AAA made_available made_available
+	donation final_user low_income '' n
+	5CG8300AAA data_erased - ssd overwrite nwipe full success n
+	5CG8300AAA weee_handed_over weee_handed_over ecologic '' 2 n quit)
+asked "${answers[@]}"
+[ "$(grep -c '^Record: ' "$WORK/out")" = 4 ] || said 'four events'
+questions >"$WORK/questions"
+scan alpha "${answers[@]}"
+diff "$WORK/questions" <(questions) || fail "the two dialogues differ"
 
 asked PF0S7700 Lenovo identified laptop Lenovo 5CG8300AAA quit quit     # no model is called so
 said 'Nothing was recorded for PF0S7700'
@@ -244,7 +257,6 @@ said 'data erased (S4EUNX0M715, SSD'
 trac alpha show 5CG8300AAF >"$WORK/out"
 said 'S4EUNX0M715: erased'
 said 'WD-WCC6Y4: erased'
-scan alpha 5CG8400AA3 data_erased no yes '<' '<' quit     # a pipe answers as it did
 typed 5CG8400AA3 data_erased no '' '' "${wiped[@]}" quit
 said "enter the disk's serial number"
 said 'data erased (SSD'
@@ -281,9 +293,9 @@ said 'how was the wipe checked? Type 3 for full, or 2 for sampled'
 said 'Record: 5CG8300AAG, ERASURE FAILED: data remain on the disk (S4EU7'
 say "a failed wipe of one disk stays when another one is wiped"
 record 5CG8300AAH received origin=external donor_type=company device_type=laptop
-scan alpha 5CG8300AAH data_erased '' ssd clear overwrite nwipe full failure \
-	5CG8300AAH data_erased WD-WX1234567 hdd clear overwrite nwipe full success quit
-said 'Pending: 5CG8300AAH, data erased'
+scan alpha 5CG8300AAH data_erased '' ssd overwrite nwipe full failure \
+	5CG8300AAH data_erased WD-WX1234567 hdd overwrite nwipe full success quit
+said '2. 5CG8300AAH, data erased'
 [[ $(grep 'next step' "$WORK/out" | tail -n 1) = *'data erased' ]] || said 'the wipe that failed'
 say "a disk is known in whatever form its serial is kept, and is no new device"
 trac alpha record --quiet donation_announced donor_type=company count=2 date=2026-01-05 \
@@ -511,8 +523,6 @@ said 'CAREFUL: already here'
 unsaid 'Record:'
 
 say "of a device that is named, older mistakes are taken back, too"
-scan alpha annuler 5CG8300AAA quit                        # a pipe has the last days, as ever
-said '5CG8300AAA: this workshop has no recent event to undo'
 typed annuler 5CG8300AAA yes quit
 said 'Undone: .*5CG8300AAA.*, put in stock'
 
@@ -555,7 +565,7 @@ scan alpha 5CG8300BA2 date=2026-12-02 stocked shop '' \
 assert_json '[.devices[0].events[].time[:10] | select(startswith("2026-12"))]
 	== ["2026-12-01", "2026-12-02", "2026-12-03"]' trac alpha show 5CG8300BA2 --json
 
-say "a person gives the total weight in kilograms, or none; a pipe still gives grams"
+say "the total weight is given in kilograms, with a unit, or not at all"
 for i in 1 2 3 4 5; do
 	trac alpha record --quiet received "serial=3CQ8300EA$i" maker=HP origin=external \
 		donor_type=company device_type=screen
@@ -571,7 +581,7 @@ weighs 2 3500
 typed 3CQ8300EA3 weee_handed_over ecologic '' 2 3CQ8300EA4 weee_handed_over ecologic '' '' quit
 weighs 3 2000
 weighs 4 null
-scan alpha 3CQ8300EA5 weee_handed_over ecologic '' 2100 '' quit
+scan alpha 3CQ8300EA5 weee_handed_over ecologic '' '2100 g' '' quit
 weighs 5 2100
 
 say "papers are made from the act, with the warranty that was declared"

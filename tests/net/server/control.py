@@ -17,8 +17,9 @@ import struct
 import termios
 import time
 
+from control_socket import framed
 from damage import pack
-from member import ANSWER, ASK, Peer, read_fields, sized
+from member import ANSWER, ASK, Peer, read_fields
 
 WORK = pathlib.Path(os.environ['WORK'])
 TIMEOUT_S = 90
@@ -74,7 +75,7 @@ class Client:
         self.socket.connect(str(WORK / name / 'tracd.sock'))
 
     def send(self, *requests):
-        self.socket.sendall(b''.join(map(sized, requests)))
+        self.socket.sendall(b''.join(map(framed, requests)))
 
     def read(self, size):
         data = b''

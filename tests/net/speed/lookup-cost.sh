@@ -3,7 +3,6 @@
 # member log. A lookup opens the private database once in trac, and does not query it in tracd.
 # area: speed
 # cost: light
-# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -77,13 +76,6 @@ say "a text that gets a code is found at once"
 exits 1 trac alpha show MAMADOU-4471
 receive alpha MAMADOU-4471
 says MAMADOU-4471 trac alpha show MAMADOU-4471
-
-say "trac and tracd of version 1.0.0 work with these"
-need_released
-says "$serial" "${release[1.0.0]}/trac" --home "$WORK/alpha" show "$serial"
-stop alpha
-BIN=${release[1.0.0]} start alpha
-is_whole alpha
 
 say "tracd takes no lock on the private database for a lookup"
 strace -p "$(pid_of lille)" -o "$WORK/locks" -P "$WORK/lille/bench/private.db-shm" -e trace=fcntl \

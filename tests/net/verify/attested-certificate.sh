@@ -3,14 +3,12 @@
 # and a whole device, or uses other attestations, and signs the result. Both verifiers report it.
 # area: verify
 # cost: light
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/verify/attestation.bash
 . tests/net/verify/attestation.bash
-need_released
 
 # certify NAME OPTION...: alpha writes NAME.pdf and NAME.bundle
 certify() {
@@ -61,8 +59,6 @@ for end in pdf bundle; do attested ".state == \"complete\" and .donor == \"$DONO
 reveals_nothing whole
 says "complete as of" pdftotext -l 1 "$WORK/whole.pdf" -
 grep -aq '^% reports ' "$WORK/whole.pdf" || fail "the certificate has no summary"
-for old in "${released[@]}"; do not_called_forged "$old" "$WORK/whole.pdf" "$VKEY"; done
-for old in "${released[@]}"; do exits 0 "$old/trac" verify "$WORK/whole.bundle" --authority "$VKEY"; done
 
 say "entries are left out"
 omit wipe alpha/2

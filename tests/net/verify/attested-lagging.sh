@@ -3,14 +3,12 @@
 # when the file's checkpoint is newer, when the hub is cut off, and when a log has two histories.
 # area: verify
 # cost: light
-# releases: each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/verify/attestation.bash
 . tests/net/verify/attestation.bash
-need_released
 
 # bundle NODE SERIAL NAME
 bundle() { exits 0 trac "$1" show "$2" --proof "$WORK/$3"; }
@@ -64,9 +62,6 @@ assert_json '.pages == "same"' verify "$certificate.pdf" --json
 says "$WARNING" verify "$certificate.bundle"
 [[ $(pdftotext -l 1 "$certificate.pdf" - | tr '\n' ' ') = *"$WARNING"* ]] ||
 	fail "page 1 has no warning"
-for old in "${released[@]}"; do
-	exits 0 "$old/trac" verify "$certificate.bundle" --authority "$VKEY"
-done
 
 say "each hub holds another history of the workshop's log"
 stop alpha

@@ -1,16 +1,14 @@
 #!/usr/bin/env bash
-# Who attests a device's bundle as a network grows: the authority, then hubs, but no released hub
-# and nobody when offline. Released verifiers accept the bundles.
+# Who attests a device's bundle as a network grows: the authority, then hubs, and nobody when
+# offline.
 # area: verify
 # cost: light
-# releases: 0.3.0 each
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/verify/attestation.bash
 . tests/net/verify/attestation.bash
-need_released
 
 # bundle NODE NAME
 bundle() { exits 0 trac "$1" show 5CG8ATT001 --proof "$WORK/$2"; }
@@ -30,19 +28,6 @@ grep -q "according to the network's authority, for this device only" "$WORK/out"
 attested '.state == "complete" and .hubs == ["authority"] and .devices_covered == 1' "$WORK/early"
 [ "$(edit listed "$WORK/early")" = "alpha/0 alpha/2" ] || fail "$(edit text "$WORK/early")"
 
-say "a released hub cannot attest, and does not prevent it"
-next_port
-make_node hub old --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
-older old
-BIN=${release[0.3.0]} start old
-linked alpha 2
-bundle alpha beside-old
-attested '.hubs == ["authority"]' "$WORK/beside-old"
-grep -q 'hub old: .*does not know' "$WORK/alpha/tracd.log" || fail "the released hub was not asked"
-stop old
-rm -r "$WORK/old"
-trac authority member revoke old --reason misbehaved --from 0 >/dev/null
-
 say "one hub"
 start_hubs lille
 wipe alpha 5CG8ATT001 failure
@@ -50,10 +35,6 @@ linked alpha 2
 replicated alpha lille authority
 bundle alpha whole
 says "according to hub lille and the network's authority" verify "$WORK/whole"
-for old in "${released[@]}"; do
-	assert_json '.missing == [] and .proved == 3' \
-		"$old/trac" verify "$WORK/whole" --authority "$VKEY" --json
-done
 
 say "the failed erasure is left out, with or without the attestation"
 edit omit "$WORK/whole" "$WORK/short" alpha/3

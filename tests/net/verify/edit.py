@@ -17,6 +17,7 @@ import socket
 import struct
 import sys
 
+from control_socket import framed
 from damage import pack, parse
 
 LOG, KNOWN, ENTRY, SIGN_PROOF = 4, 5, 3, 17
@@ -82,7 +83,7 @@ def sign(home, pdf, bundle, days=None):
         [3, re.search(rb'% donor (.*)', note)[1]], [4, int(re.search(rb'% year (.*)', note)[1])]]]])
     with socket.socket(socket.AF_UNIX) as tracd:
         tracd.connect(f'{home}/tracd.sock')
-        tracd.sendall(struct.pack('>I', len(request)) + request)
+        tracd.sendall(framed(request))
         with tracd.makefile('rb') as reply:
             body = dict(parse(reply.read(struct.unpack('>I', reply.read(4))[0])))[SIGN_PROOF]
     lines = dict(parse(body))[1].splitlines(keepends=True)

@@ -1,16 +1,14 @@
 #!/usr/bin/env bash
 # After a change of one byte, a bundle or a certificate is refused, or its summary is unchanged.
-# This also holds for the page /verify, and for the proofs of a released version.
+# This also holds for the page /verify.
 # area: verify
 # cost: heavy
-# releases: newest
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/verify/attestation.bash
 . tests/net/verify/attestation.bash
-need_released
 
 # obeys STEP FILE
 obeys() {
@@ -36,7 +34,7 @@ for serial in 5CG8BYTE02 5CG8BYTE01; do
 done
 wait_for 60 "all logs are cosigned" is_cosigned
 edit attest "$WORK/device" "$WORK/unattested"
-exits 0 "${released[-1]}/trac" --home "$WORK/alpha" certificate --donor $DONOR --year 2025 \
+exits 0 trac alpha certificate --donor $DONOR --year 2025 \
 	-o "$WORK/donor.pdf"
 mv "$WORK/donor.bundle" "$WORK/donor"
 for node in alpha lille authority; do stop $node; done

@@ -43,7 +43,7 @@ static int make_well(void **state)
 	status.role = TRAC__ROLE__WORKSHOP;
 	status.version = (char *)TRAC_VERSION;
 	status.admitted = true;
-	status.links = 2;
+	status.links = status.nodes = 2;
 	status.witness_policy = 1;
 	status.store_bytes = 1 << 30;
 	status.has_clock_ahead_ms = true;

@@ -23,8 +23,8 @@ static void a_device_is_received(void **state)
 	line(&t, "5CG7XK2001");
 	expect_prompt(&t, "maker");
 	line(&t, "HP");
-	expect_prompt(&t, "What happened? (Enter: received)");
-	line(&t, "");
+	expect_prompt(&t, "next step: received");
+	line(&t, "1");
 	expect_prompt(&t, "  1 donor, 2 other workshop\nFrom a donor");
 	line(&t, "1");
 	expect_prompt(&t, "1 company");
@@ -32,7 +32,7 @@ static void a_device_is_received(void **state)
 	expect_prompt(&t, "2 laptop");
 	line(&t, "fixe");          /* the French word */
 	assert_int_equal(t.talk.pending_count, 1);
-	expect_said(&t, "Pending: 5CG7XK2001, received (donor, hospital, desktop)\n  next step: identified");
+	expect_said(&t, "Record: 5CG7XK2001, received (donor, hospital, desktop)");
 	expect_field(&t, 0, "serial", "5CG7XK2001");
 	expect_field(&t, 0, "maker", "HP");
 	expect_field(&t, 0, "commune", "31555");
@@ -56,12 +56,12 @@ static void questions_follow_from_answers(void **state)
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|received|network");
 	expect_prompt(&t, "2 laptop");
-	lines(&t, "laptop|PF0S0002||made_available|solidarity_sale");
+	lines(&t, "laptop|PF0S0002|=|made_available|made_available|solidarity_sale");
 	expect_prompt(&t, "Unit price");
 	line(&t, "-1");
 	expect_said(&t, "not an amount");
 	assert_int_equal(t.talk.want, WANT_FIELD);
-	lines(&t, "120,50|||");
+	lines(&t, "120,50||1|");
 	assert_int_equal(t.talk.pending_count, 2);
 	expect_field(&t, 1, "price_cents", "120,50");
 	expect_field(&t, 1, "department", "31");
@@ -76,13 +76,13 @@ static void values_used_last_are_the_defaults(void **state)
 	(void)state;
 	start(&t);
 	lines(&t, "PF0S0001|Lenovo|audited|parts|battery,2|PF0S0002|");
-	expect_prompt(&t, "What happened? (Enter: audited)");
-	line(&t, "");
+	expect_prompt(&t, "What happened? (type \"=\" to repeat \"audited\")");
+	line(&t, "audited");
 	expect_prompt(&t, "(Enter: parts)");
 	lines(&t, "|");
 	expect_field(&t, 1, "defect", "battery,display");
 	/* the defaults can be changed */
-	lines(&t, "PF0S0003|||1|-");
+	lines(&t, "PF0S0003||audited|1|-");
 	expect_field(&t, 2, "decision", "reuse");
 	assert_null(fields_value(&t.talk.pending[2], "defect"));
 	/* '=' repeats all answers at once, also that there was none */
@@ -99,10 +99,10 @@ static void refusals_are_told_at_once(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	lines(&t, "PF0S0001|Lenovo|data_erased|-|blue");
+	lines(&t, "PF0S0001|Lenovo|data_erased|2|-|blue");
 	expect_said(&t, "\"blue\" is not in the list");
 	expect_prompt(&t, "2 SSD");
-	lines(&t, "2|purge|9");
+	lines(&t, "2|9");
 	expect_said(&t, "\"9\" is not in the list");
 	lines(&t, "overwrite|nwipe");
 	/* that a disk is wiped is never proposed, also not after the first */
@@ -111,7 +111,7 @@ static void refusals_are_told_at_once(void **state)
 	lines(&t, "full|success");
 	assert_int_equal(t.talk.pending_count, 1);
 	expect_good(&t, 0);
-	lines(&t, "PF0S0002|Lenovo|=");
+	lines(&t, "PF0S0002|Lenovo|=|2|-|ssd|overwrite|nwipe");
 	expect_prompt(&t, "Was the wipe checked afterwards? ");
 	line(&t, "quit");
 	/* an unknown kind, and text that is not an identifier */
@@ -127,7 +127,7 @@ static void answers_are_taken_back(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	lines(&t, "PF0S0001|Lenovo|transfer_sent|beta");
+	lines(&t, "PF0S0001|Lenovo|transfer_sent|transfer_sent|beta");
 	expect_prompt(&t, "1 ownership");
 	line(&t, "<");
 	expect_prompt(&t, "To which workshop?");
@@ -152,7 +152,6 @@ static void what_is_taken_back_is_no_habit(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	lines(&t, "5CG8300AAA|HP|received||school||desktop|<|5CG8300AAA|=");
 	expect_said(&t, "There is no previous answer to repeat.");
 	lines(&t, "HP|=");
@@ -180,10 +179,10 @@ static void failures_are_told_as_such(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	lines(&t, "PF0S0001|Lenovo|data_erased|-|ssd|clear|overwrite|nwipe|oui");
+	lines(&t, "PF0S0001|Lenovo|data_erased|2|-|ssd|overwrite|nwipe|oui");
 	expect_said(&t, "how was the wipe checked? Type 3 for full, or 2 for sampled");
 	lines(&t, "non|non");
-	expect_said(&t, "Pending: PF0S0001, ERASURE FAILED: data remain on the disk (SSD, ");
+	expect_said(&t, "Record: PF0S0001, ERASURE FAILED: data remain on the disk (SSD, ");
 	expect_field(&t, 0, "verification", "no_verification");
 	expect_field(&t, 0, "result", "failure");
 	expect_good(&t, 0);
@@ -197,7 +196,6 @@ static void what_works_is_offered(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	lines(&t, "PF0S0001|Lenovo|tested");
 	expect_said(&t, "First answer the next questions");
 	expect_prompt(&t, "What is it? ");
@@ -219,15 +217,6 @@ static void double_scans_are_told(void **state)
 	lines(&t, "PF0S0001|Lenovo|stocked");
 	line(&t, "pf0s-0001");
 	expect_said(&t, "already selected");
-	lines(&t, "shop|PF0S0001|stocked|shop");
-	expect_said(&t, "not recorded twice");
-	assert_int_equal(t.talk.pending_count, 1);
-	/* the same event later, or at another place, is a new one */
-	t.now.ms += TALK_REPEAT_MS;
-	lines(&t, "PF0S0001|stocked|shop");
-	assert_int_equal(t.talk.pending_count, 2);
-	lines(&t, "PF0S0001|stocked|storeroom");
-	assert_int_equal(t.talk.pending_count, 3);
 	stop(&t);
 }
 
@@ -270,8 +259,8 @@ static void a_known_device_is_shown(void **state)
 	assert_string_equal(t.talk.form.query, "PF0S0001");
 	talk_looked(&t.talk, &known, &t.out);
 	expect_said(&t, "in transfer");
-	expect_prompt(&t, "(Enter: transfer received)");
-	line(&t, "");          /* the shipment is known: nobody is asked for its number */
+	expect_prompt(&t, "next step: transfer received");
+	line(&t, "transfer_received"); /* the shipment is known: nobody is asked for its number */
 	expect_field(&t, 0, "shipment", "00112233445566778899aabbccddeeff");
 	expect_good(&t, 0);
 	/* two matching devices: the user must choose another identifier */
@@ -324,7 +313,8 @@ static void codes_and_fields_are_read(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	lines(&t, "PF0S0001|Lenovo|TRAC-REFURBISHED-DECLARED|warranty_months=900");
+	lines(&t, "PF0S0001|Lenovo|TRAC-REFURBISHED-DECLARED|"
+		  "TRAC-REFURBISHED-DECLARED|warranty_months=900");
 	expect_said(&t, "warranty_months");
 	lines(&t, "lot=L-7|in_france=oui|TRAC-SKIP");
 	expect_field(&t, 0, "lot", "L-7");
@@ -364,12 +354,12 @@ static void too_many_events_do_not_wait(void **state)
 	char serial[20];
 	(void)state;
 	start(&t);
-	for (unsigned i = 0; i < TALK_PENDING_MAX; i++) {
+	for (unsigned i = 0; i < TALK_PENDING_MAX - 1; i++) {
 		snprintf(serial, sizeof serial, "PF0S%04u", i);
 		line(&t, serial);
 		lines(&t, i ? "|=" : "Lenovo|stocked|");
 	}
-	assert_int_equal(t.talk.pending_count, TALK_PENDING_MAX);
+	assert_int_equal(t.talk.pending_count, TALK_PENDING_MAX - 1);
 	line(&t, "PF0S9999");
 	expect_said(&t, "Too many");
 	line(&t, "");

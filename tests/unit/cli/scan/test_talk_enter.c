@@ -85,7 +85,6 @@ static void enter_claims_nothing(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	enter(&t, "5CG8300AAA|HP|received||", "");
 	expect_said(&t, "an answer is needed");
 	expect_prompt(&t, "What type of donor? ");
@@ -117,7 +116,6 @@ static void only_yes_records(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	t.asks = true;
 	enter(&t, "5CG8300AAA|HP|", "");
 	expect_said(&t, "There is no default");
@@ -157,7 +155,6 @@ static void what_happened_is_no_device(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	enter(&t, "testé", "");
 	expect_said(&t, "First scan a device.");
 	enter(&t, "5CG8300AAA|HP|received||school||laptop|identifié", "");
@@ -169,10 +166,6 @@ static void what_happened_is_no_device(void **state)
 	/* of two devices, which one is not guessed */
 	enter(&t, "5CG8300AAB|<|testé", "");
 	expect_said(&t, "First scan a device.");
-	/* lines of a program name devices */
-	t.talk.is_typed = false;
-	enter(&t, "testé", "");
-	assert_int_equal(t.act, TALK_LOOKUP);
 	stop(&t);
 }
 
@@ -182,7 +175,6 @@ static void refurbished_is_what_the_verdict_says(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	enter(&t, "5CG8300AAA|HP|received|network|laptop", "");
 	enter(&t, "data_erased|-|ssd||overwrite|nwipe|full", "");
 	enter(&t, "success|tested|0", "");
@@ -206,7 +198,6 @@ static void what_is_asked_is_explained(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	enter(&t, "?", "");
 	expect_said(&t, "Scan a device, then answer");
 	enter(&t, "5CG8300AAA|HP|?", "");
@@ -217,9 +208,6 @@ static void what_is_asked_is_explained(void **state)
 	expect_said(&t, "This question needs an answer");
 	enter(&t, "<|received||school|?", "");
 	expect_said(&t, "donor's certificate. Type - to skip");
-	t.talk.is_typed = false;
-	enter(&t, "?", "");
-	expect_said(&t, "Scan a device, then answer");
 	stop(&t);
 }
 
@@ -229,7 +217,6 @@ static void the_same_wipe_is_of_another_disk(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	enter(&t, "5CG8300AAA|HP|identified|laptop|||S4EU1|ssd|", "");
 	enter(&t, "5CG8300AAB||=", "");
 	expect_prompt(&t, "Serial number of its disk");
@@ -261,7 +248,6 @@ static void a_field_is_no_device(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	enter(&t, "donor=21310395500018", "");
 	expect_said(&t, "First scan a device.");
 	enter(&t, "serial=5CG8300AAA", "");
@@ -274,7 +260,6 @@ static void details_can_be_skipped(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	enter(&t, "5CG8300AAA|HP|data_erased|2|-|hdd|-|-|-|success", "");
 	expect_field(&t, 0, "result", "success");
 	expect_good(&t, 0);
@@ -289,7 +274,6 @@ static void the_wiped_disk_is_said(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	enter(&t, "5CG8300AAB|HP|stocked|shop|5CG8300AAA||data_erased|2|-|", "");
 	expect_said(&t, "an answer is needed");
 	expect_prompt(&t, "What kind of disk? ");
@@ -438,7 +422,6 @@ static void a_person_goes_further_back(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	t.talk.is_typed = true;
 	enter(&t, "annuler", "");
 	talk_void_found(&t.talk, done, TALK_DONE_MAX, &t.out);
 	enter(&t, "0", "");
@@ -448,9 +431,6 @@ static void a_person_goes_further_back(void **state)
 	expect_said(&t, "There are no older events");
 	enter(&t, "PF0S0001|PF0S0002|+", "");
 	assert_int_equal(t.act, TALK_ALL);
-	t.talk.is_typed = false;                 /* to a program it is a text */
-	enter(&t, "+", "");
-	assert_int_not_equal(t.act, TALK_ALL);
 	stop(&t);
 }
 

@@ -14,17 +14,18 @@ static void the_next_step_is_proposed(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	lines(&t, "PF0S0001|Lenovo||network|laptop|PF0S0001");
-	expect_prompt(&t, "(Enter: identified)");
-	lines(&t, "|||||PF0S0001||reuse||PF0S0001");
-	expect_prompt(&t, "(Enter: data erased)");
+	lines(&t, "PF0S0001|Lenovo|received|network|laptop|PF0S0001");
+	expect_prompt(&t, "next step: identified");
+	lines(&t, "identified|||||PF0S0001|audited|reuse||PF0S0001");
+	expect_prompt(&t, "next step: data erased");
 	lines(&t, "stocked|shop|PF0S0002|Lenovo");
-	expect_prompt(&t, "(Enter: received)");
-	lines(&t, "|||PF0S0002||||||PF0S0002||||PF0S0002");
-	expect_prompt(&t, "(Enter: put in stock)");
+	expect_prompt(&t, "next step: received");
+	lines(&t, "received|network|laptop|PF0S0002|identified|||||PF0S0002|"
+		  "audited|reuse||PF0S0002");
+	expect_prompt(&t, "next step: put in stock");
 	line(&t, "transfer_received");          /* nobody is asked for the number of a shipment */
 	expect_said(&t, "No shipment of this device");
-	expect_prompt(&t, "(Enter: received)");
+	expect_prompt(&t, "next step: received");
 	stop(&t);
 }
 
@@ -34,14 +35,14 @@ static void data_do_not_leave_by_habit(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	lines(&t, "PF0S0001|Lenovo|identified|laptop|||S4EUNX0M715|ssd||PF0S0001|made_available");
+	lines(&t, "PF0S0001|Lenovo|received|network|laptop|PF0S0001|"
+		  "identified||||S4EUNX0M715|ssd||PF0S0001|made_available");
 	expect_said(&t, "CAREFUL: never wiped");
-	expect_prompt(&t, "(Enter: data erased)");
+	expect_prompt(&t, "next step: data erased");
 	lines(&t, "made_available|<");
-	expect_prompt(&t, "(Enter: audited)");
-	lines(&t, "data_erased||||||full|success|PF0S0001|made_available");
+	expect_prompt(&t, "next step: audited");
+	lines(&t, "data_erased|S4EUNX0M715|overwrite||full|success|PF0S0001|made_available");
 	assert_int_equal(t.talk.want, WANT_FIELD);
-	assert_null(fields_value(&t.talk.pending[1], "medium.serial")); /* nobody has stated it */
 	stop(&t);
 }
 
@@ -51,9 +52,11 @@ static void no_disk_is_wiped_twice(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	lines(&t, "PF0S0001|Lenovo|identified|laptop|||S4EUNX0M715|ssd|");
-	lines(&t, "PF0S0001|data_erased||||||full|success|PF0S0001|audited|reuse||PF0S0001");
-	expect_prompt(&t, "(Enter: tested)");
+	lines(&t, "PF0S0001|Lenovo|received|network|laptop|PF0S0001|"
+		  "identified||||S4EUNX0M715|ssd|");
+	lines(&t, "PF0S0001|data_erased|S4EUNX0M715|overwrite||full|success|"
+		  "PF0S0001|audited|reuse||PF0S0001");
+	expect_prompt(&t, "next step: tested");
 	stop(&t);
 }
 
@@ -72,6 +75,7 @@ static void a_wipe_is_proposed_in_doubt(void **state)
 	(void)state;
 	start(&t);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		t.talk.form.known.status.type = TRAC__DEVICE_TYPE__LAPTOP;
 		t.talk.form.known.status.state = STATE_AUDITED;
 		t.talk.form.known.place.last_tag = TRAC__EVENT__BODY_AUDITED;
 		t.talk.form.known.status.data = cases[i].data;
@@ -127,14 +131,14 @@ static void an_end_is_no_habit(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	lines(&t, "PF0S0001|Lenovo|stocked|shop|PF0S0001|lost|");
+	lines(&t, "PF0S0001|Lenovo|stocked|shop|PF0S0001|lost|lost|loss");
 	lines(&t, "PF0S0002||stocked|shop|PF0S0002");
-	expect_prompt(&t, "(Enter: made available)");
+	expect_prompt(&t, "next step: made available");
 	snprintf(t.talk.form.known.status.holder, sizeof t.talk.form.known.status.holder, "beta");
 	lines(&t, "transfer_received|laptop");
 	expect_field(&t, 3, "origin", "network");
 	lines(&t, "PF0S0003||stocked|shop|PF0S0003");
-	expect_prompt(&t, "(Enter: made available)");
+	expect_prompt(&t, "next step: made available");
 	stop(&t);
 }
 
@@ -144,16 +148,17 @@ static void a_device_is_wiped_when_all_of_it_is(void **state)
 	struct session t;
 	(void)state;
 	start(&t);
-	lines(&t, "PF0S0001|Lenovo|identified|laptop|||S4EUNX0M715|ssd|");
-	lines(&t, "PF0S0001|data_erased||||||full|failure");
+	lines(&t, "PF0S0001|Lenovo|received|network|laptop|PF0S0001|"
+		  "identified||||S4EUNX0M715|ssd|");
+	lines(&t, "PF0S0001|data_erased|S4EUNX0M715|overwrite||full|failure");
 	expect_said(&t, "next step: data erased");
-	lines(&t, "PF0S0001|data_erased||||||full|success");
+	lines(&t, "PF0S0001|data_erased|S4EUNX0M715|overwrite||full|success");
 	expect_said(&t, "next step: tested");
 	lines(&t, "PF0S0001|tested|3");
 	expect_said(&t, "tested, does not work: keyboard\n  next step: repaired");
 	lines(&t, "PF0S0001|refurbished_declared");
 	expect_said(&t, "does not meet all the conditions");
-	expect_prompt(&t, "(Enter: repaired)");
+	expect_prompt(&t, "next step: repaired");
 	stop(&t);
 }
 

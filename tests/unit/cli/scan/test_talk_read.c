@@ -83,7 +83,6 @@ static void participles_are_answers(void **state)
 	assert_null(talk_kind_named("remis"));               /* to a person, or as waste */
 	struct session t;
 	start(&t);
-	t.talk.is_typed = true;
 	line(&t, "remis");
 	expect_said(&t, "may mean \"made available\" or \"handed over as waste (WEEE)\"");
 	assert_int_equal(t.act, TALK_ASK);

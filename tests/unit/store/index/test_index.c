@@ -13,6 +13,7 @@
 #include "proto/event/keys.h"
 #include "proto/wire/unpack.h"
 #include "store/db/progress.h"
+#include "store/upgrade/home.h"
 #include "tests/short.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
@@ -245,6 +246,7 @@ static void an_index_with_older_filters_is_made_anew(void **state)
 {
 	const char *dir = scratch_create();
 	struct store *s = must_open(dir, STORE_WRITE);
+	struct fault f;
 	(void)state;
 
 	dice_seed(13);
@@ -254,6 +256,7 @@ static void an_index_with_older_filters_is_made_anew(void **state)
 	must_flush(x);
 	index_destroy(x);
 	age_filters(s);
+	assert_int_equal(upgrade_home(dir, s, 1, &f), 0);
 	x = must_index(s);
 	check_all(x, s);
 	must_flush(x);

@@ -2,7 +2,6 @@
  * table. */
 #include "store/index/names.h"
 
-#include <lmdb.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -250,90 +249,11 @@ static void look_alikes_are_neighbours(void **state)
 	scratch_remove(dir);
 }
 
-/* --- upgrade from store format 2 --- */
-
-/* Turns the store into one of format 2, directly with LMDB: no names, no watch list, old
- * counters. */
-static void make_format_2(const char *dir)
-{
-	uint8_t format[4];
-	MDB_val key = { 6, "format" }, value = { sizeof format, format };
-	MDB_val cell = { 4, "cell" }, count = { 8, "\0\0\0\0\0\0\0\7" };
-	static const char *const gone[] = { "names", "watch" };
-	MDB_env *env;
-	MDB_txn *t;
-	MDB_dbi table;
-
-	put_u32(format, 2);
-	assert_int_equal(mdb_env_create(&env), 0);
-	mdb_env_set_maxdbs(env, 8);
-	assert_int_equal(mdb_env_open(env, dir, 0, 0600), 0);
-	assert_int_equal(mdb_txn_begin(env, NULL, 0, &t), 0);
-	for (size_t i = 0; i < sizeof gone / sizeof *gone; i++) {
-		assert_int_equal(mdb_dbi_open(t, gone[i], 0, &table), 0);
-		assert_int_equal(mdb_drop(t, table, 1), 0);
-	}
-	assert_int_equal(mdb_dbi_open(t, "counters", 0, &table), 0);
-	assert_int_equal(mdb_put(t, table, &cell, &count, 0), 0);
-	assert_int_equal(mdb_dbi_open(t, "meta", 0, &table), 0);
-	assert_int_equal(mdb_put(t, table, &key, &value, 0), 0);
-	assert_int_equal(mdb_txn_commit(t), 0);
-	mdb_env_close(env);
-}
-
-static void format_2_is_brought_up(void **state)
-{
-	const char *dir = scratch_create();
-	struct store *s = must_open(dir, STORE_WRITE);
-	uint8_t uuid[STORE_UUID_SIZE];
-	struct check_report r = { 0 };
-	struct span entry, v;
-	struct fault f;
-	(void)state;
-
-	dice_seed(22);
-	world_begin(&w, s, 300);
-	struct index *x = must_index(s);
-	world_grow(&w, x, 500);
-	must_flush(x);
-	index_destroy(x);
-	memcpy(uuid, store_uuid(s), sizeof uuid);
-	store_close(s);
-	make_format_2(dir);
-	/* opening it read-only fails with advice and changes nothing */
-	assert_null(store_open(dir, STORE_READ_ONLY, &f));
-	assert_non_null(strstr(f.text, "has format 2. Start tracd"));
-
-	s = w.store = must_open(dir, STORE_WRITE);
-	assert_memory_equal(uuid, store_uuid(s), sizeof uuid);
-	struct txn *t = must_begin(s, false);
-	for (unsigned i = 0; i < w.count; i++) {
-		assert_true(log_entry(t, w.item[i].at.log, w.item[i].at.index, &entry));
-		assert_int_equal(entry.size, w.item[i].bytes.used);
-		assert_memory_equal(entry.data, w.item[i].bytes.data, entry.size);
-	}
-	assert_false(txn_get(t, TABLE_COUNTERS, text_span("cell"), &v));
-	txn_abort(t);
-	x = must_index(s);
-	check_searches(x, s);
-	must_flush(x);
-	check_searches(x, s);
-	index_destroy(x);
-	if (store_check(s, &r, &f))
-		fail_msg("%s", f.text);
-	assert_int_equal(r.bad, 0);
-	store_close(s);
-	store_close(must_open(dir, STORE_READ_ONLY));
-	world_end(&w);
-	scratch_remove(dir);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_search_equals_a_look_at_all),
 		cmocka_unit_test(look_alikes_are_neighbours),
-		cmocka_unit_test(format_2_is_brought_up),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

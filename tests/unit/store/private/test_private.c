@@ -166,7 +166,7 @@ static bool write_large_transactions(void)
 {
 	int64_t ignored;
 	struct private_db *db = private_open(home, PRIVATE_DAEMON, &f);
-	return db && wal_maintain(db, 0, &f) == 0
+	return db && wal_maintain(db, &f) == 0
 	       && sql_number(db, "PRAGMA cache_size = 10", NULL, &ignored, &f) == 0
 	       && private_begin(db, &f) == 0 && private_end(db, set_numbers(db, 1), &f) == 0
 	       && private_begin(db, &f) == 0 && set_numbers(db, 2) == 0
@@ -210,7 +210,7 @@ static void deleted_rows_leave_both_files(void **state)
 	char name[300];
 	(void)state;
 	struct private_db *db = open_home(PRIVATE_DAEMON);
-	assert_int_equal(wal_maintain(db, 0, &f), 0);
+	assert_int_equal(wal_maintain(db, &f), 0);
 	assert_int_equal(private_begin(db, &f), 0);
 	for (int i = 0; i < 5000; i++) {
 		snprintf(name, sizeof name, "%04d %s %*d", i * 7919 % 5000,
@@ -230,7 +230,7 @@ static void a_checkpoint_needs_the_write_lock(void **state)
 	struct sql_rows r;
 	(void)state;
 	struct private_db *db = open_home(PRIVATE_DAEMON);
-	assert_int_equal(wal_maintain(db, 0, &f), 0);
+	assert_int_equal(wal_maintain(db, &f), 0);
 	sql_select(&r, db, "PRAGMA wal_checkpoint(PASSIVE)", NULL);
 	assert_true(sql_next(&r));
 	assert_true(sql_column_int(&r, 1) > 0);     /* frames in the WAL */

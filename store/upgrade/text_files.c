@@ -1,5 +1,5 @@
-/* Finds the files of older versions, saves them, imports them and removes them. */
-#include "store/private/migrate.h"
+/* Finds the files of older versions, imports them and removes them. */
+#include "store/upgrade/text_files.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -15,8 +15,8 @@
 #include "store/files/folder.h"
 #include "store/private/copies.h"
 #include "store/private/facts.h"
-#include "store/private/old_formats.h"
 #include "store/private/sql.h"
+#include "store/upgrade/old_formats.h"
 
 struct old_file {
 	const struct old_format *format;
@@ -26,37 +26,36 @@ struct old_file {
 	struct hash hash;
 };
 
-struct walk {
+struct file_walk {
 	const char *root;
-	enum migrate_layout layout;
+	bool is_backup; /* The root is that of a backup, not a home. */
 	/* Called for each readable file; NULL only counts them. */
-	int (*visit)(struct walk *w, const struct old_file *file);
+	int (*visit)(struct file_walk *w, const struct old_file *file);
 	unsigned count;
 	struct private_db *db;
 	struct migration *migration; /* NULL: only reading */
-	int backup;                  /* descriptor of its directory */
 	struct fault *fault;
 };
 
 /* --- finding the files --- */
 
-static const struct old_format *format_of(const struct walk *w, const char *directory,
+static const struct old_format *format_of(const struct file_walk *w, const char *directory,
 					  const char *name)
 {
 	for (const struct old_format *format = old_formats; format->pattern; format++) {
-		const bool is_backup = w->layout == MIGRATE_BACKUP;
-		const char *pattern = is_backup && format->in_backup ? format->in_backup
-								     : format->pattern;
+		const char *pattern = w->is_backup && format->in_backup ? format->in_backup
+									: format->pattern;
 		/* Without bench/, trac kept its files in the home itself. */
-		const bool is_there =
-			is_backup || !strcmp(format->directory, *directory ? directory : "bench");
+		const bool is_there = w->is_backup
+				      || !strcmp(format->directory,
+						 *directory ? directory : "bench");
 		if (is_there && fnmatch(pattern, name, FNM_EXTMATCH) == 0)
 			return format;
 	}
 	return NULL;
 }
 
-static int visit_file(struct walk *w, struct old_file *file)
+static int visit_file(struct file_walk *w, struct old_file *file)
 {
 	struct stat s;
 	if (lstat(file->path, &s) < 0 || S_ISDIR(s.st_mode))
@@ -80,7 +79,7 @@ static int visit_file(struct walk *w, struct old_file *file)
 	return 0;
 }
 
-static int walk_directory(struct walk *w, const char *name)
+static int walk_directory(struct file_walk *w, const char *name)
 {
 	char path[PATH_MAX - NAME_MAX - 2];
 	int rc = 0;
@@ -101,11 +100,11 @@ static int walk_directory(struct walk *w, const char *name)
 	return rc;
 }
 
-static int walk(struct walk *w, int (*visit)(struct walk *w, const struct old_file *file))
+static int walk(struct file_walk *w, int (*visit)(struct file_walk *w, const struct old_file *file))
 {
 	static const char *const of_home[] = { "bench", "", "private", "households" };
 	w->visit = visit;
-	if (w->layout == MIGRATE_BACKUP)
+	if (w->is_backup)
 		return walk_directory(w, "");
 	for (size_t i = 0; i < sizeof of_home / sizeof *of_home; i++) {
 		if (walk_directory(w, of_home[i]) < 0)
@@ -114,77 +113,29 @@ static int walk(struct walk *w, int (*visit)(struct walk *w, const struct old_fi
 	return 0;
 }
 
-bool migrate_is_due(const char *home)
+bool upgrade_has_text_files(const char *home)
 {
-	struct walk w = { .root = home, .layout = MIGRATE_HOME };
+	struct file_walk w = { .root = home };
 	walk(&w, NULL);
 	return w.count > 0;
 }
 
-int migrate_check_done(const char *home, struct fault *f)
+int upgrade_check_done(const char *home, struct fault *f)
 {
-	int64_t ignored;
-	if (!migrate_is_due(home))
+	char marker[PATH_MAX];
+	snprintf(marker, sizeof marker, "%s/" PRIVATE_CREATED, home);
+	if (access(marker, F_OK) == 0 || !upgrade_has_text_files(home))
 		return 0;
-	struct private_db *db = private_open(home, PRIVATE_READ, f);
-	const int found = db ? fact_get_number(db, FACT_MIGRATED, &ignored, f) : -1;
-	private_close(db);
-	if (found != 0)
-		return found < 0 ? -1 : 0;
 	return fault_set(f, FAULT_UNAVAILABLE,
 			 "%.300s contains private data in the files of an older version. Start or "
 			 "restart tracd, which converts them, then try again",
 			 home);
 }
 
-/* --- the backup --- */
-
-static int save_file(struct walk *w, const struct old_file *file)
-{
-	char second[NAME_MAX + 8];
-	const char *name = file->format->in_backup ? file->format->in_backup : file->name;
-	snprintf(second, sizeof second, "home-%s", name);
-	if (copies_write(w->backup, name, file->content) == 0
-	    || (errno == EEXIST && copies_write(w->backup, second, file->content) == 0))
-		return 0;
-	return folder_fault(w->fault, file->path, "cannot write a copy of this file");
-}
-
-static int save_setting(struct walk *w, const char *name)
-{
-	char path[PATH_MAX], real[PATH_MAX];
-	struct span content;
-	snprintf(path, sizeof path, "%s/%s", w->root, name);
-	if (!realpath(path, real) || copies_map(real, &content) < 0)
-		return folder_fault(w->fault, path, "cannot read this file");
-	const int rc = copies_write(w->backup, name, content) < 0
-			       ? folder_fault(w->fault, path, "cannot write a copy of this file")
-			       : 0;
-	copies_unmap(content);
-	return rc;
-}
-
-/* Only the first migration takes one. Files that appear later must not replace it. */
-static int take_backup(struct walk *w)
-{
-	const struct migration *m = w->migration;
-	int64_t ignored;
-	const int is_later = fact_get_number(w->db, FACT_MIGRATED, &ignored, w->fault);
-	if (is_later != 0 || !m->save_store)
-		return is_later < 0 ? -1 : 0;
-	w->backup = copies_begin_before(w->root, w->fault);
-	if (w->backup < 0)
-		return -1;
-	const bool failed = walk(w, save_file) < 0 || save_setting(w, "tracd.conf") < 0
-			    || save_setting(w, "authority.vkey") < 0
-			    || m->save_store(m->ctx, w->backup, w->fault) < 0;
-	return copies_end_before(w->root, w->backup, failed ? -1 : 0, w->fault);
-}
-
 /* --- importing --- */
 
 /* Returns 1 if a file with that name and content was imported, 0 if not, or -1. */
-static int is_imported(struct walk *w, const struct old_file *file)
+static int is_imported(struct file_walk *w, const struct old_file *file)
 {
 	int64_t ignored;
 	return sql_number(w->db, "SELECT 1 FROM migrated_files WHERE name = ? AND sha256 = ?",
@@ -192,7 +143,7 @@ static int is_imported(struct walk *w, const struct old_file *file)
 			  &ignored, w->fault);
 }
 
-static int import_file(struct walk *w, const struct old_file *file)
+static int import_file(struct file_walk *w, const struct old_file *file)
 {
 	struct migration *m = w->migration;
 	struct old_import x = {
@@ -203,12 +154,10 @@ static int import_file(struct walk *w, const struct old_file *file)
 		return known < 0 ? -1 : 0;
 	if (old_format_import(file->format, &x, file->content) < 0)
 		return -1;
-	/* Only tracd can finish with these files, so it must import them again. */
-	if (!m && (x.is_damaged || file->format->is_of_tracd))
+	if (!m)
 		return 0;
-	if (m)
-		m->imported++;
-	if (m && x.is_damaged) {
+	m->imported++;
+	if (x.is_damaged) {
 		const size_t used = strlen(m->damaged);
 		snprintf(m->damaged + used, sizeof m->damaged - used, "%s%s", used ? ", " : "",
 			 file->name);
@@ -221,10 +170,19 @@ static int import_file(struct walk *w, const struct old_file *file)
 	return rc < 0 ? -1 : 0;
 }
 
-int migrate_read(struct private_db *db, const char *directory, enum migrate_layout layout,
-		 struct fault *f)
+const struct old_backup_file old_backup_files[] = {
+	{ "people", PRIVATE_DIRECTORY, PRIVATE_DIRECTORY "/people" },
+	{ "notes", PRIVATE_DIRECTORY, PRIVATE_DIRECTORY "/notes" },
+	{ "texts", PRIVATE_DIRECTORY, PRIVATE_DIRECTORY "/texts" },
+	{ "review.jsonl", PRIVATE_DIRECTORY, PRIVATE_DIRECTORY "/review.jsonl" },
+	{ "recipients", "private", "private/recipients" },
+	{ "households", "households", "households/told.txt" },
+	{ 0 },
+};
+
+int upgrade_read_backup(struct private_db *db, const char *directory, struct fault *f)
 {
-	struct walk w = { .root = directory, .layout = layout, .db = db, .fault = f };
+	struct file_walk w = { .root = directory, .is_backup = true, .db = db, .fault = f };
 	return private_begin(db, f) < 0 ? -1 : private_end(db, walk(&w, import_file), f);
 }
 
@@ -240,7 +198,7 @@ static int note_result(struct private_db *db, const struct migration *m, struct 
 }
 
 /* A file that an older trac has changed in the meantime stays for the next migration. */
-static int remove_file(struct walk *w, const struct old_file *file)
+static int remove_file(struct file_walk *w, const struct old_file *file)
 {
 	const int known = is_imported(w, file);
 	if (known <= 0)
@@ -250,12 +208,11 @@ static int remove_file(struct walk *w, const struct old_file *file)
 	return folder_sync_path(file->directory, w->fault);
 }
 
-int migrate_home(struct private_db *db, const char *home, struct migration *m, struct fault *f)
+int upgrade_text_files(struct private_db *db, const char *home, struct migration *m,
+		       struct fault *f)
 {
-	struct walk w = {
-		.root = home, .layout = MIGRATE_HOME, .db = db, .migration = m, .fault = f
-	};
-	if (take_backup(&w) < 0 || private_begin(db, f) < 0)
+	struct file_walk w = { .root = home, .db = db, .migration = m, .fault = f };
+	if (private_begin(db, f) < 0)
 		return -1;
 	const int rc = walk(&w, import_file) < 0 ? -1 : note_result(db, m, f);
 	return private_end(db, rc, f) < 0 ? -1 : walk(&w, remove_file);

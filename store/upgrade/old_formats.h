@@ -1,8 +1,8 @@
-/* The parsers of the files in which older versions kept private data, for migrate.c. */
-#ifndef TRAC_PRIVATE_OLD_FORMATS_H
-#define TRAC_PRIVATE_OLD_FORMATS_H
+/* The parsers of the files in which older versions kept private data, for text_files.c. */
+#ifndef TRAC_UPGRADE_OLD_FORMATS_H
+#define TRAC_UPGRADE_OLD_FORMATS_H
 
-#include "store/private/migrate.h"
+#include "store/upgrade/text_files.h"
 
 /* The state while one file is imported. */
 struct old_import {
@@ -25,7 +25,6 @@ struct old_format {
 	int (*line)(struct old_import *x, char *line);
 	/* What follows a zeroed block is a whole line only if it matches this. NULL: never. */
 	const char *line_pattern;
-	bool is_of_tracd;  /* trac never wrote it */
 	bool has_torn_end; /* a last line without a newline was never acknowledged */
 };
 

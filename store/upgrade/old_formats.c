@@ -1,5 +1,5 @@
 /* Parses the files of older versions. A damaged part is skipped, and the rest is imported. */
-#include "store/private/old_formats.h"
+#include "store/upgrade/old_formats.h"
 
 #include <fnmatch.h>
 #include <stdlib.h>
@@ -355,7 +355,7 @@ static int import_recipients(struct old_import *x, struct span file)
 
 const struct old_format old_formats[] = {
 	{ "bench", "texts", .line = import_text, .line_pattern = "[xn]-+([a-z0-9])\t*",
-	  .is_of_tracd = true, .has_torn_end = true },
+	  .has_torn_end = true },
 	{ "bench", "people", .line = import_person, .line_pattern = "p-+([0-9]) *" },
 	{ "bench", "notes", .line = import_note,
 	  .line_pattern = DIGITS_4 "-[0-9][0-9]-[0-9][0-9]\t*" },
@@ -368,8 +368,7 @@ const struct old_format old_formats[] = {
 	{ "bench", "review.jsonl", .line = import_review_item, .line_pattern = "{*" },
 	{ "bench", "list-+([0-9a-f]).map", .file = import_map },
 	{ "bench", "label-sheet", .file = import_label_sheet },
-	{ "private", "recipients", .file = import_recipients, .is_of_tracd = true },
-	{ "households", "told.txt", .in_backup = "households", .file = import_households,
-	  .is_of_tracd = true },
+	{ "private", "recipients", .file = import_recipients },
+	{ "households", "told.txt", .in_backup = "households", .file = import_households },
 	{ 0 },
 };

@@ -1,31 +1,20 @@
 #!/usr/bin/env bash
-# What a hub of 1.5.0 shows for the answers to "Which disk came out?" (doc/spec/compatibility.md).
-# trac reassess lists a removal that 1.5.0 has recorded without an answer.
+# trac reassess lists a removal that 1.5.0 has recorded without an answer. Each answer to "Which
+# disk came out?" has its result.
 # area: erasure
 # cost: light
-# releases: 1.5.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-need_released
-OLD=${release[1.5.0]}
 
 on() { exits 0 trac lac record "$3" "$1" "date=2026-03-$2" "${@:4}"; }
 donor_data_is() { assert_json ".devices[0].donor_data == \"$3\"" trac "$1" show "$2" --json; }
 
-BIN=$OLD
-network lac
-arrive lac 5CG9000AA9 02
-on 5CG9000AA9 03 wiped medium.serial=WD90OLD77
-tell lac 5CG9000AA9 04 medium_removed destination=to_stock medium=:other
-settle
-assert_json '.erased == 1' certificate lac 5CG9000AA9
-stop lac
-BIN=$TODAY
-start lac
+open_stored unanswered-removal 1.5.0
+start_network lac
 
 say "one answer repairs a device that 1.5.0 has certified"
 assert_json '[.devices[] | [.device, .cause, (.certificates | length)]]
@@ -34,9 +23,9 @@ says 'trac edit lac/2 disk=WD90OLD77' trac lac show 5CG9000AA9
 exits 0 trac lac edit lac/2 disk=WD90OLD77
 assert_json '.devices == []' trac lac reassess --json
 
-# Each row has the number in the wipe, the answer, and the donor's data here and at the hub.
+# Each row has the number in the wipe, the answer, and the donor's data.
 count=10
-while read -r wiped answer here there; do
+while read -r wiped answer here; do
 	count=$((count + 1))
 	device=5CG${count}0AA$count disk=WD${count}OLD77 stated=()
 	say "after a wipe with $wiped number, old_disk=$answer"
@@ -46,13 +35,13 @@ while read -r wiped answer here there; do
 	on $device 04 disk_changed destination=to_stock part=new "old_disk=${answer/NUMBER/$disk}"
 	settle
 	donor_data_is lac $device "$here"
-	BIN=$OLD donor_data_is hub $device "$there"
+	donor_data_is hub $device "$here"
 done <<-END
-	a NUMBER erased erased
-	no original erased erased
-	a another to_erase to_erase
-	no another to_erase erased
-	a unknown to_erase erased
-	no unknown to_erase erased
+	a NUMBER erased
+	no original erased
+	a another to_erase
+	no another to_erase
+	a unknown to_erase
+	no unknown to_erase
 END
-BIN=$OLD donor_data_is hub 5CG9000AA9 erased
+donor_data_is hub 5CG9000AA9 erased

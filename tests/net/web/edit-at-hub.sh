@@ -1,23 +1,20 @@
 #!/usr/bin/env bash
-# A hub of 1.0.0 understands what the form "Edit" records, a closed delivery, and waste that was not
+# A hub understands what the form "Edit" records, a closed delivery, and waste that was not
 # weighed. It agrees with the workshop on each device.
 # area: web
 # cost: light
-# releases: 1.0.0
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-need_released
-BIN=${release[1.0.0]} make_authority
-BIN=${release[1.0.0]} start_hubs hub
+make_authority
+start_hubs hub
 for name in alpha beta; do
 	make_node workshop $name --commune 31555
 	start $name
 done
-old() { BIN=${release[1.0.0]} trac hub "$@"; }
 
 arrive alpha 5CG84O1AAA 02
 wipe alpha 5CG84O1AAA 03 success
@@ -33,9 +30,8 @@ wait_for 30 "alpha knows the device of beta" shows alpha 5CG8405EEE received
 PYTHONDONTWRITEBYTECODE=1 tests/net/web/edit_plain.py "$BIN" "$WORK/alpha" || fail "see above"
 wait_for 30 "the hub has the events" knows_all hub alpha
 
-for program in old 'trac alpha'; do
-	read -ra ask <<<"$program"
-	device_is() { assert_json "(.devices | length) == 1 and (.devices[0] | $2)" "${ask[@]}" show "$1" --json; }
+for node in hub alpha; do
+	device_is() { assert_json "(.devices | length) == 1 and (.devices[0] | $2)" trac $node show "$1" --json; }
 	device_is 5CG8491AAA '.state == "distributed" and .data == "erased" and .alarms == []
 		and any(.events[]; .body.model == "ProBook 450" and .notes == [])'
 	device_is 5CG84O1AAA '.state == "unknown" and .data == "unknown"'
@@ -43,6 +39,6 @@ for program in old 'trac alpha'; do
 		and .notes != ["corrected"]) | .body.in_service_on] == ["2016"]'
 	device_is 5CG8403CCC '.state == "weee"'
 	device_is 5CG8404DDD '.state == "announced"'
-	assert_json '.figures[0].numerator == 1' "${ask[@]}" indicators I21 --json
-	assert_json '.figures[0].numerator == 4' "${ask[@]}" indicators I01 --json
+	assert_json '.figures[0].numerator == 1' trac $node indicators I21 --json
+	assert_json '.figures[0].numerator == 4' trac $node indicators I01 --json
 done

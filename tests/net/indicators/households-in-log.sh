@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# Where an old log has household details, trac doctor and trac privacy report that other
+# members can read them.
+# area: indicators
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+# Runs trac at alpha, and prints its output as one line. doctor also fails for other reasons.
+unwrapped() { { trac alpha "$@" || true; } | tr -s ' \n' ' '; }
+
+open_stored one-household 0.3.0-early
+for node in authority alpha; do start $node; done
+
+wait_for 30 "a certificate" trac alpha proof --donor 21310555400017 --year 2025 --out "$WORK/proof"
+pdftotext "$WORK"/proof/*.pdf - | grep -z 'dept\.[^0-9]*46' >/dev/null ||
+	fail "the certificate omits the département that the log contains"
+says "referring organisation) stay on this node" unwrapped privacy
+says "1 recorded event contains household details" unwrapped privacy
+says "1 recorded event contains household details" unwrapped doctor
+says "move_hand_overs" unwrapped doctor
+says "encore les lire&nbsp;: 1." unwrapped privacy register
+
+say "the advice helps"
+echo 'move_hand_overs = "yes"' >>"$WORK/alpha/tracd.conf"
+trac alpha reload >/dev/null
+wait_for 60 "nothing is readable" prints "No recorded event contains" unwrapped doctor
+says "Aucun événement déjà enregistré" unwrapped privacy register
+exits 0 trac alpha privacy
+if grep -i household "$WORK/out"; then fail "there is nothing to warn about"; fi
+check_all

@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# The sealed keys of each released version restore what they hold.
+# area: upgrade
+# cost: heavy
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+# shellcheck source=tests/net/backup/workshop.bash
+. tests/net/backup/workshop.bash
+
+say "0.2.0 sealed the keys of beneficiaries, but no settings"
+open_stored network 0.2.0
+says "again with trac privacy forget TOKEN" trac whole restore --from "$WORK/backup" "${PASSPHRASE[@]}"
+diff -r "$WORK"/{alpha,whole}/private
+refused 64 "does not identify its node" trac bare restore --keys "$WORK/backup/keys.sealed" \
+	"${PASSPHRASE[@]}"
+exits 0 trac bare restore workshop --keys "$WORK/backup" --name alpha --commune 31555 \
+	--authority "$VKEY" --peer "$JOIN" "${PASSPHRASE[@]}"
+diff -r "$WORK"/{alpha,bare}/keys
+
+say "a node that has lost the keys of beneficiaries does not replace such a file"
+rm -r "$WORK/alpha/private"
+start alpha
+refused 77 "If you have removed all these people with trac privacy forget" \
+	trac alpha backup "$WORK/backup" --keys "${PASSPHRASE[@]}"
+
+for VERSION in $(stored_versions network); do
+	is_since 0.3.0-early || continue
+	say "the file of $VERSION alone brings back the keys and the settings"
+	open_stored network "$VERSION"
+	exits 0 trac "from-$VERSION" restore --keys "$WORK/backup/keys.sealed" "${PASSPHRASE[@]}"
+	diff -r "$WORK"/{alpha,"from-$VERSION"}/keys
+	diff "$WORK"/{alpha,"from-$VERSION"}/tracd.conf
+done
