@@ -42,7 +42,7 @@ void judge_plausible(const struct judged *j, struct verdict *v);
 
 /* --- refurbished.c --- */
 
-/* The conditions of RULE_REFURBISHED, except that about locks. */
+/* The conditions of RULE_REFURBISHED. */
 enum refurbished_part {
 	PART_OWNER,
 	PART_TESTS,

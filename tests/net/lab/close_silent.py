@@ -4,7 +4,7 @@ import os
 import pty
 import subprocess
 
-from lab import WORK, expect, finish, need, network, sh, wait
+from lab import BIN, WORK, expect, finish, need, network, sh, wait
 
 READY, SHIPPED, UNERASED, SENT = (f'5CG000000{i}' for i in range(4))
 CLOSED = 'closed or left'
@@ -19,7 +19,7 @@ def retire(name, *more):
 def retire_in_terminal(name, answers):
     keyboard, terminal = pty.openpty()
     os.write(keyboard, answers.encode())
-    done = subprocess.run([*server.enter, f'{server.programs}/trac', '--home', server.home,
+    done = subprocess.run([*server.enter, f'{BIN}/trac', '--home', server.home,
                            'member', 'revoke', name, '--reason', 'retired'],
                           env=server.env, stdin=terminal, stdout=terminal, stderr=terminal)
     os.close(terminal)

@@ -93,7 +93,7 @@ kill "${PIDS[-1]}"
 
 say "an address alone records nothing, also one of released pages"
 size=$(field alpha own_size)
-gets 200 'PF0S1' "${mine[@]}" -L "$SITE/scan?device=PF0S1"
+gets 200 'PF0S1' "${mine[@]}" -L "$SITE/look?device=PF0S1"
 for path in 'act?act=received&device=0+PF0S1&a.donor_type=company' 'undo?entries=alpha/0' \
 	'left?do=record'; do
 	"${mine[@]}" -sL -o /dev/null "$SITE/$path"

@@ -75,13 +75,13 @@ def needs_application(step, recorded):
 
 
 def can_state_none(step, entrance):
-    """A pipe is not asked which disk came out, and a list of kinds has no such column."""
+    """The walk does not give this answer to trac scan, and a list of kinds has no such column."""
     return not (step.answers.get('none_out') and entrance in ('scan', 'import'))
 
 
 def can_scan(step, event):
-    """Scripts answer trac scan by position, so a pipe gets only the questions of released versions.
-    It asks for a maker only if the number is new, and takes a new number for that of a device."""
+    """The walk does not give these fields to trac scan. The dialogue asks for a maker only if the
+    number is new, and takes a new number for that of a device."""
     unasked = {'person', 'to_owner', 'discrepancy', 'cancelled', 'sensitivity', 'medium.entry',
                'medium.original'}
     unasked |= {'made_available': {'need', 'warranty_months', 'priority_district',

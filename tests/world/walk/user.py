@@ -442,7 +442,7 @@ class Story:
 
     def scan(self, node, step):
         serial = self.real(self.number_of(step))
-        lines = [serial, f'date={step.day}', 'identified'] + [''] * 9
+        lines = [serial, f'date={step.day}', 'identified', type_of(step.thing)] + [''] * 8
         # A device whose arrival was withdrawn by mistake seems to be new.
         if self.world().is_mistaken(step) and 'Its maker' in node.command_text(
                 'scan', lines=serial + '\n'):
