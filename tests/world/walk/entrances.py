@@ -150,9 +150,12 @@ def record(node, entrance, action, device, identifiers, event):
         known = node.call_api('POST', '/events?dry_run=true', identifiers | event)['warnings']
         codes = {one['detail']: one['code'] for one in known}
         output = scan(node, device, event)
+        # The dialogue gives some warnings before it records, and words that of defects otherwise.
+        early = [detail for detail, code in codes.items() if f'CAREFUL: {detail}' in output
+                 or code == 'not_working' and 'found broken' in output]
         said = {'recorded': output.count('recorded: 1 event'), 'detail': output, 'warnings': [
             {'code': codes.get(detail, detail)}
-            for detail in re.findall(r'warning: \S+: (.*)', output)]}
+            for detail in early + re.findall(r'warning: \S+: (.*)', output)]}
     elif entrance == 'record':
         maker = {'maker': identifiers['maker']} if identifiers.keys() == {'serial', 'maker'} else {}
         said = run(node, 'record', action, device, *words_of(maker | event))
