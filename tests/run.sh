@@ -28,7 +28,7 @@ touch "$logs"/{times,skipped}
 # Tests run in their own process groups, which do not receive Ctrl-C.
 stop() {
 	trap '' INT TERM HUP
-	for pid in "${!name[@]}"; do kill -TERM "$pid" 2>/dev/null; done
+	for pid in $(jobs -p); do kill -TERM "$pid" 2>/dev/null; done
 	wait
 	exit 130
 }
