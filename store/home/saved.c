@@ -24,6 +24,17 @@
 /* The name of a dated backup, for glob(). */
 #define DATED "[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]*"
 
+int saved_create_marker(const char *home, const char *name, struct fault *f)
+{
+	char path[PATH_MAX];
+	snprintf(path, sizeof path, "%s/%s", home, name);
+	const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0640);
+	if (fd < 0)
+		return fault_set(f, FAULT_IO, "%s: %s", path, strerror(errno));
+	close(fd);
+	return 0;
+}
+
 void saved_note_damage(const char *home, bool is_damaged)
 {
 	char path[PATH_MAX + sizeof "/" STORE_DAMAGED];

@@ -7,6 +7,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "proto/base/fault.h"
+
 /* Keys sealed with a passphrase, in the folder of a backup. */
 #define SEALED_KEYS "keys.sealed"
 
@@ -22,6 +24,8 @@
 /* This marker is set by any program that finds damage. A check, repair or restore clears it. */
 #define STORE_DAMAGED "store-damaged"
 void saved_note_damage(const char *home, bool is_damaged);
+/* Creates an empty file with this name in the home, unless it exists. */
+int saved_create_marker(const char *home, const char *name, struct fault *f);
 
 struct saved {
 	int64_t at_ms;                 /* 0: none known */

@@ -40,15 +40,6 @@ static bool has_weaker_erasures(struct txn *t, uint32_t own_log)
 	       && (progress_get(t, PROGRESS_CONTEST, 1) & 0xffff) < FOLD_RULES_EVIDENCE;
 }
 
-static void remind_to_reassess(const char *home)
-{
-	char path[PATH_MAX];
-	snprintf(path, sizeof path, "%s/" REASSESS_DUE, home);
-	const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0640);
-	if (fd >= 0)
-		close(fd);
-}
-
 /* The index is rebuilt when it is opened. */
 static int drop_index(struct store *s, struct fault *f)
 {
@@ -65,9 +56,11 @@ int upgrade_home(const char *home, struct store *s, uint32_t own_log, struct fau
 	if (!t)
 		return -1;
 	const bool has_old_index = progress_index_is_outdated(t);
-	if (has_weaker_erasures(t, own_log))
-		remind_to_reassess(home);
+	const bool needs_reassessment = has_weaker_erasures(t, own_log);
 	txn_abort(t);
+	/* The recount that follows removes the evidence that the reminder is due. */
+	if (needs_reassessment && saved_create_marker(home, REASSESS_DUE, f) < 0)
+		return -1;
 	if (has_old_index && drop_index(s, f) < 0)
 		return -1;
 	if (remove_copy(home, "before-database", f) < 0)
