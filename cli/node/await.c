@@ -27,7 +27,7 @@ unsigned await_count_nodes(const char *home)
 	struct fault ignored; /* The caller's next request reports it. */
 	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
 					  TRAC__REPLY__BODY_STATUS, &ignored);
-	const unsigned nodes = r ? status_nodes(r->status) : 0;
+	const unsigned nodes = r ? r->status->nodes : 0;
 	unpack_free(r);
 	return nodes;
 }

@@ -325,7 +325,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 	needs += noted;
 	if (needs)
 		fputc('\n', c->out);
-	const unsigned nodes = status_nodes(s);
+	const unsigned nodes = s->nodes;
 	if (status_is_standalone(s))
 		say_say(c, _("%s is running standalone: it belongs to no network."),
 			   safe(s->member));
@@ -687,7 +687,7 @@ static json_t *trouble_json(const Trac__StatusReply *s)
 	}
 	return json_pack(
 		"{s:i, s:o, s:o, s:o, s:s, s:I, s:o, s:o, s:o, s:b, s:I, s:o, s:o, s:o, s:o}",
-		"nodes", (int)status_nodes(s), "no_hub_since",
+		"nodes", (int)s->nodes, "no_hub_since",
 		s->has_no_hub_ms ? json_time(s->no_hub_ms, 0) : json_null(), "delivered_known",
 		s->has_delivered_said_ms ? json_time(s->delivered_said_ms, 0) : json_null(),
 		"at_two_hubs_known",

@@ -26,14 +26,12 @@ enum ipc_type {
 	IPC_NET_DIAL,        /* u32 dial id, text address, 32 bytes server key: connect, and
 	                      * reconnect when the link ends */
 	IPC_NET_UNDIAL,      /* u32 dial id */
-	IPC_NET_SEND_1,      /* gossip in a form of older versions; ignored */
-	IPC_NET_DROP,        /* u32 link */
+	IPC_NET_DROP = 6,    /* u32 link */
 	/* tracd-net to tracd */
 	IPC_NET_READY,       /* text: the address on which it listens; "": none */
 	IPC_NET_UP,          /* u32 link, u8 inbound, u32 dial id (0 if inbound), 32 bytes key */
 	IPC_NET_DOWN,        /* u32 link, text why */
-	IPC_NET_MESSAGE_1,   /* the same */
-	IPC_NET_NOTE,        /* u8 level (log.h), text: a line for the log of tracd */
+	IPC_NET_NOTE = 11,   /* u8 level (log.h), text: a line for the log of tracd */
 	/* tracd to tracd-http */
 	IPC_HTTP_CONFIG,     /* text address, u16 port (0: any) */
 	IPC_HTTP_ANSWER,     /* u32 request id, u16 status, text content type, u8 enum ipc_cache,

@@ -14,6 +14,7 @@
 #include "store/db/progress.h"
 #include "store/db/row.h"
 #include "store/sorted/scan_all.h"
+#include "store/upgrade/old_index.h"
 
 /* Number of entries read in one transaction. */
 #define SLICE 1000
@@ -202,7 +203,7 @@ static int sum_strings(struct index_check *c, struct key_sum *sum, struct fault 
 	struct scan_all scan;
 	scan_all_begin(&scan, c->store, (struct span){ (const uint8_t *)"", 0 });
 	/* The keys of an older version differ. tracd replaces them at its next start. */
-	const bool is_outdated = scan.txn && progress_index_is_outdated(scan.txn);
+	const bool is_outdated = scan.txn && old_index_exists(scan.txn);
 	while (scan_all_next(&scan, &string)) {
 		if (string.data[0] == SORTED_NAME)
 			continue;
@@ -229,7 +230,7 @@ static int check_filters(struct index_check *c, struct fault *f)
 	struct txn *t = txn_begin(c->store, false, f);
 	if (!t)
 		return -1;
-	if (!progress_index_is_outdated(t) && !runs_are_whole(t))
+	if (!old_index_exists(t) && !runs_are_whole(t))
 		check_bad(c->report, FAULT_WORDS("a Bloom filter, which speeds up lookups in the index, is "
 					 "damaged: run 'trac store check --rebuild'"));
 	return txn_commit(t, f);

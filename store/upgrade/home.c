@@ -11,6 +11,7 @@
 #include "store/files/folder.h"
 #include "store/home/saved.h"
 #include "store/private/db.h"
+#include "store/upgrade/old_index.h"
 
 static int remove_entry(void *directory, const char *name)
 {
@@ -40,13 +41,12 @@ static bool has_weaker_erasures(struct txn *t, uint32_t own_log)
 	       && (progress_get(t, PROGRESS_CONTEST, 1) & 0xffff) < FOLD_RULES_EVIDENCE;
 }
 
-/* The index is rebuilt when it is opened. */
 static int drop_index(struct store *s, struct fault *f)
 {
 	struct txn *t = txn_begin(s, true, f);
 	if (!t)
 		return -1;
-	progress_drop_index(t);
+	old_index_drop(t);
 	return txn_commit(t, f);
 }
 
@@ -55,7 +55,7 @@ int upgrade_home(const char *home, struct store *s, uint32_t own_log, struct fau
 	struct txn *t = txn_begin(s, false, f);
 	if (!t)
 		return -1;
-	const bool has_old_index = progress_index_is_outdated(t);
+	const bool has_old_index = old_index_exists(t);
 	const bool needs_reassessment = has_weaker_erasures(t, own_log);
 	txn_abort(t);
 	/* The recount that follows removes the evidence that the reminder is due. */

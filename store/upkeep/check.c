@@ -12,6 +12,7 @@
 #include "store/index/index.h"
 #include "store/log/run.h"
 #include "store/upkeep/checker.h"
+#include "store/upgrade/old_index.h"
 
 /* Smallest size that an entry takes in LMDB with its number and its place. */
 #define ENTRY_ROW_MIN 16
@@ -39,8 +40,7 @@ static void check_known(struct checker *c, struct txn *t, uint32_t log)
 					 "the index of log names does not point to that log"),
 			  (unsigned)log,
 			  origin);
-	c->indexed[log] = progress_index_is_outdated(t) ? 0
-							: progress_get(t, PROGRESS_INDEXED, log);
+	c->indexed[log] = old_index_exists(t) ? 0 : progress_get(t, PROGRESS_INDEXED, log);
 	if (c->indexed[log] > log_size(t, log)) {
 		check_bad(c->report, FAULT_WORDS("log %u (%s): the index lists more entries than the log "
 					 "contains"),

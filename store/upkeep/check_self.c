@@ -45,10 +45,8 @@ static void check_reach(struct checker *c, struct txn *t, struct span key, struc
 		check_bad(c->report, FAULT_WORDS("log %s has a damaged counter (the number of entries "
 					 "cosigned by two hubs): " REPAIR), origin);
 	else if (!memchr("qfpt", key.data[0], 4) && !is_whole(key, value, 8))
-		check_bad(c->report, key.data[0] == PROGRESS_TREE
-			  ? FAULT_WORDS("the indexing progress of %s is damaged: " REBUILD)
-			  : FAULT_WORDS("log %s has a damaged counter, which tracks progress in "
-					"computing the indicators: " REBUILD), origin);
+		check_bad(c->report, FAULT_WORDS("log %s has a damaged counter, which tracks progress in "
+					 "computing the indicators: " REBUILD), origin);
 	else if (key.data[0] == PROGRESS_FOLDED &&
 		 progress_get(t, PROGRESS_FOLDED, log) > log_size(t, log))
 		check_bad(c->report, FAULT_WORDS("the indicators were computed from more entries than the "

@@ -148,8 +148,6 @@ struct reach {
 	char hub[REACH_HUBS_MAX][MEMBER_NAME_MAX + 1];
 };
 
-/* Returns the number of nodes to which tracd is connected. */
-unsigned status_nodes(const Trac__StatusReply *s);
 struct reach reach_of_reply(const Trac__Reply *r);
 /* The same for a list, such as the alarms, that a connected node makes from its own logs. */
 struct reach reach_of_list(struct reach r);

@@ -765,7 +765,7 @@ static int read_member(const struct form *s, const char *line, char out[FORM_LIN
 }
 
 /* A larger number without a unit was probably meant as grams. */
-#define DEVICE_GRAMS_MAX 500000
+#define DEVICE_GRAMS_MAX 100000
 
 /* Writes grams with their unit, so that reading the result again gives the same weight. */
 static int read_weight(const struct form *s, const char *line, char out[FORM_LINE_MAX + 1],

@@ -19,8 +19,7 @@ const char *said(const char *text, char out[SAID_ROOM]);
 /* The same for a message whose parts (proto/base/template.h) came with it; parts may be NULL. */
 const char *said_whole(const char *text, const ProtobufCBinaryData *parts, char out[SAID_ROOM]);
 
-/* Sets a fault that came over the socket as a text and its parts; older versions of tracd do not
- * send these. Returns -1. */
+/* Sets a fault that came over the socket as a text and its parts. Returns -1. */
 int said_fault(struct fault *f, unsigned code, const char *text, const ProtobufCBinaryData *parts);
 
 #endif

@@ -20,7 +20,7 @@ static int read_reply(struct recipient_records *out, const Trac__RecipientsReply
 	out->at = calloc(r->n_event + 1, sizeof *out->at);
 	if (!out->at)
 		return fault_set(f, FAULT_IO, "no memory");
-	/* The first pass takes the records that stand. A tracd of version 1.3.0 marks none. */
+	/* The first pass takes the records that stand. */
 	for (int pass = 0; pass < 2; pass++) {
 		for (size_t i = 0; i < r->n_event; i++) {
 			const bool is_withdrawn = i < r->n_withdrawn && r->withdrawn[i];

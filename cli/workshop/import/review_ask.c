@@ -54,10 +54,6 @@ bool review_may_be_other(const struct waiting_item *i)
 	return i->row && lists_is_known_twice(&why);
 }
 
-/* The wording of wiped_elsewhere in the items that version 0.3.0 stored. */
-static const char wiped_elsewhere_0_3[] =
-	"%s wiped the disk %s, and may have done so for another device: say which one has it";
-
 const char *review_likely(const struct waiting_item *i)
 {
 	struct fault why;
@@ -65,8 +61,7 @@ const char *review_likely(const struct waiting_item *i)
 	if (remark_is_asked(i))
 		return "";
 	return i->state != ITEM_WAITS || !i->line || i->row ? "" : i->likely ? "own"
-		: fault_is(&why, wiped_elsewhere) || fault_is(&why, wiped_elsewhere_0_3) ? "none"
-		: "";
+		: fault_is(&why, wiped_elsewhere) ? "none" : "";
 }
 
 /* s: its question; NULL: the name of the field says it. */

@@ -16,7 +16,7 @@ static bool is_offline(const char *home)
 	struct fault ignored;
 	Trac__Reply *r = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
 					  TRAC__REPLY__BODY_STATUS, &ignored);
-	const bool is = !r || !status_nodes(r->status);
+	const bool is = !r || !r->status->nodes;
 	unpack_free(r);
 	return is;
 }

@@ -228,7 +228,7 @@ static void write_state(struct visit *v, const char *status, const char *icon, c
 static void write_sending(struct visit *v, const Trac__StatusReply *s)
 {
 	const uint64_t unsent = status_unsent(s);
-	const bool is_offline = status_is_hubless(s) && !status_nodes(s);
+	const bool is_offline = status_is_hubless(s) && !s->nodes;
 	char number[NUMBER_ROOM], text[200];
 	snprintf(text, sizeof text, is_offline ? _("Offline, %s to send") : _("%s to send"),
 		 html_number(&v->page, unsent, number));

@@ -581,8 +581,9 @@ weighs 2 3500
 typed 3CQ8300EA3 weee_handed_over ecologic '' 2 3CQ8300EA4 weee_handed_over ecologic '' '' quit
 weighs 3 2000
 weighs 4 null
-scan alpha 3CQ8300EA5 weee_handed_over ecologic '' '2100 g' '' quit
-weighs 5 2100
+# Without its unit, the weight of a phone in grams would be taken for kilograms.
+scan alpha 3CQ8300EA5 weee_handed_over ecologic '' 180 '180 g' '' quit
+weighs 5 180
 
 say "papers are made from the act, with the warranty that was declared"
 act() {

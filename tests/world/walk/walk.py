@@ -12,12 +12,13 @@ Some seeds prefer work on disks, which may be typed late or without a number (di
 Each seed also makes a story about names (people.py). --only selects one of the two.
 
 It prints the offered steps that it has declined. exemptions.py lists all such limits.
-With --all-actions, it also fails if an action of table.c was never reached. A new action is
-walked without a change here. If it moves a device or a disk, add its effect to truth.py.
+It also fails if no saved walk has some action of table.c. A new action is walked without a change
+here. If it moves a device or a disk, add its effect to truth.py.
 """
 import argparse
 import concurrent.futures
 import datetime
+import glob
 import json
 import os
 import random
@@ -270,11 +271,13 @@ def print_declined(declined):
             if why == reason))
 
 
-def unreached(reached):
+def unsaved_actions():
+    saved = {step.act for path in glob.glob(os.path.join(HERE, 'found/*.walk'))
+             for step in read_steps(path)}
     with open(os.path.join(HERE, '../../../cli/core/actions/table.c')) as source:
         actions = set(re.findall(r'^\trow\((\w+),', source.read().lower(), re.M))
     # A replacement records both of its halves.
-    return sorted(actions - set(reached) - {'replaced' * ('replacement' in reached)})
+    return sorted(actions - saved - {'replaced' * ('replacement' in saved)})
 
 
 def main():
@@ -283,13 +286,12 @@ def main():
     parser.add_argument('sources', nargs='+')
     parser.add_argument('--jobs', type=int, default=1)
     parser.add_argument('--shrink', action='store_true')
-    parser.add_argument('--all-actions', action='store_true')
     parser.add_argument('--only', choices=['devices', 'people'])
     options = parser.parse_args()
     sources = [one for word in options.sources for one in (
         range(*map(int, word.split(':'))) if re.fullmatch(r'\d+:\d+', word) else [word])]
-    size = min(WALKS_PER_NETWORK, -(-len(sources) // options.jobs))
-    parts = [sources[at:at + size] for at in range(0, len(sources), size)]
+    count = min(len(sources), max(options.jobs, -(-len(sources) // WALKS_PER_NETWORK)))
+    parts = [sources[first::count] for first in range(count)]
     with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
         results = list(pool.map(play, parts, [options.shrink] * len(parts),
                                 [options.only or 'devices people'] * len(parts)))
@@ -300,8 +302,8 @@ def main():
     print('steps:', ', '.join(f'{act} {count}' for act, count in reached.most_common()))
     print(f'{sum(late.values())} late corrections:', ', '.join(f'{k} {n}' for k, n in late.items()))
     print(f'{len(sources) - failures} of {len(sources)} walks broke no law')
-    if options.all_actions and unreached(reached):
-        sys.exit('never reached: ' + ', '.join(unreached(reached)))
+    if unsaved_actions():
+        sys.exit('in no saved walk: ' + ', '.join(unsaved_actions()))
     sys.exit(failures > 0)
 
 

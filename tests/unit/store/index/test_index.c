@@ -219,7 +219,7 @@ static void what_was_not_told_is_caught_up(void **state)
 /* Leaves the index as if its filters had been written by other rules: they find nothing. */
 static void age_filters(struct store *s)
 {
-	static const uint8_t page[4080], row[12] = { PROGRESS_OLD_FILTERS, 0, 0, 1 };
+	static const uint8_t page[4080], row[12] = { 'j', 0, 0, 1 };
 	struct txn *t = must_begin(s, true);
 	uint8_t filter[9];
 	struct row below, above;

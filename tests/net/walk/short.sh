@@ -1,0 +1,7 @@
+#!/usr/bin/env bash
+# One saved walk breaks no law, and some saved walk has each action.
+# area: walk
+# cost: heavy quick
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+exec tests/net/walk/laws.sh tests/world/walk/found/disk-taken-out.walk
