@@ -43,7 +43,7 @@ static void command_begin(struct command *k, struct context *c, const struct arg
 		.changes = &k->changes,
 		.merges = given(a, "merge"),
 		.is_dry_run = given(a, "dry-run"),
-		.is_strict = given(a, "strict"),
+		.consent.is_strict = given(a, "strict"),
 		.no_names = given(a, "no-names"),
 	};
 }
@@ -265,9 +265,10 @@ static int confirm_edit(struct command *k, struct fault *f)
 	const struct context *c = k->c;
 	if (dry.is_dry_run || c->json || c->quiet || !person_typed_command(c->out))
 		return 0;
-	dry.is_dry_run = true;
+	dry.is_dry_run = dry.consent.is_asked = true;
 	correction_clear(&k->result);
 	int rc = correction_edit(&dry, &k->result, f);
+	k->request.consent.confirmed = k->result.contradictions;
 	if (rc == 0 && correction_needs_consent(k->result.effects)) {
 		print_changes(k);
 		print_preview(k);
@@ -360,6 +361,7 @@ static bool corrects_fields(const struct fields *all)
 		const struct kind *corrected = kind_by_tag(TRAC__EVENT__BODY_CORRECTED);
 		has_other |= field_typed(corrected, all->at[i].name, name, &why) == 0
 			     && strcmp(name, "date") != 0 && strcmp(name, "id") != 0
+			     && strcmp(name, FIELD_CONFIRM) != 0
 			     && draft_set(draft, name, all->at[i].value, &why) < 0
 			     && (fault_is(&why, draft_unknown_field)
 				 || fault_is(&why, draft_mistyped_field));
@@ -384,6 +386,9 @@ int record_as_edit(struct context *c, const char *kind, const struct arguments *
 		return 0;
 	command_begin(&k, c, a);
 	int rc = read_changes(&k, a->operand + has_device, a->count - has_device, f);
+	for (unsigned i = 0; rc == 0 && given_at(a, "confirm", i); i++)
+		rc = warnings_read_codes(given_at(a, "confirm", i), &k.request.consent.confirmed,
+					 f);
 	if (rc == 0 && is_correction) {
 		rc = !has_device && corrects_fields(&k.changes);
 		take_target(&k, "target", target);

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
@@ -22,39 +21,8 @@ struct lot_job {
 	struct lot_selection lot;
 	const char *except[GIVEN_MAX + 1];
 	struct batch batch;
-	json_t *events, *left_out;
+	json_t *left_out;
 };
-
-static int add_event(void *batch, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
-		     struct fault *f)
-{
-	struct batch *b = batch;
-	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
-	memcpy(d.id, id, sizeof d.id);
-	return batch_add(b, event, &d, 0, f);
-}
-
-static int apply(const struct lot_job *j, struct batch *b, struct fault *f)
-{
-	const struct action_sink sink = { b, add_event, b, .is_id_final = true };
-	return action_apply(&j->typed.plan, &sink, f);
-}
-
-static int confirm(const struct lot_job *j, struct fault *f)
-{
-	struct batch *trial = malloc(sizeof *trial);
-	int rc = batch_open(trial, j->c->home, f);
-	trial->options = j->batch.options;
-	trial->options.is_dry_run = true;
-	trial->options.reports_names = trial->options.reports_warnings = false;
-	if (rc == 0)
-		rc = apply(j, trial, f);
-	if (rc == 0)
-		rc = record_confirm(&j->typed, &trial->result, f);
-	batch_close(trial);
-	free(trial);
-	return rc;
-}
 
 /* Prints the events of the first device, which stand for those of the others. */
 static void say_understood(const struct lot_job *j)
@@ -79,16 +47,6 @@ static void say_understood(const struct lot_job *j)
 			  "stated. To list them: trac stock --step incomplete"));
 		break;
 	}
-}
-
-static void record_tell(void *ctx, const uint8_t id[EVENT_ID_SIZE], uint64_t index, bool is_new)
-{
-	struct lot_job *j = ctx;
-	char reference[REFERENCE_MAX];
-	member_reference(j->batch.member, j->batch.epoch, index, reference);
-	json_array_append_new(j->events, json_pack(
-		"{s:s, s:o, s:b}", "reference", reference, "id",
-		json_hex((struct span){ id, EVENT_ID_SIZE }), "new", (int)is_new));
 }
 
 static void say_left_out(struct lot_job *j)
@@ -116,11 +74,10 @@ static int report(struct lot_job *j, bool dry, int rc, struct fault *f)
 	say_left_out(j);
 	if (c->json) {
 		struct fault later;
-		json_t *report = json_pack("{s:s, s:i, s:I, s:I, s:O, s:O, s:O}", "lot",
-					   j->lot.name, "devices", (int)j->typed.selection.count,
-					   "recorded", (json_int_t)b->result.recorded, "repeated",
-					   (json_int_t)before, "left_out", j->left_out, "events",
-					   j->events, "warnings", b->result.warnings);
+		json_t *report = batch_result_json(b, SIZE_MAX);
+		json_object_update_new(report, json_pack("{s:s, s:i, s:O}", "lot", j->lot.name,
+							 "devices", (int)j->typed.selection.count,
+							 "left_out", j->left_out));
 		return json_print(c->out, report, rc < 0 ? &later : f) < 0 ? -1 : rc;
 	}
 	if (dry)
@@ -160,18 +117,8 @@ static int read_typed(struct lot_job *j, const char *word, struct fault *f)
 static int work(struct lot_job *j, const char *word, struct fault *f)
 {
 	bool dry = given(j->a, "dry-run") != NULL;
-	if (read_typed(j, word, f) < 0 || batch_open(&j->batch, j->c->home, f) < 0)
-		return -1;
-	j->batch.listener.acknowledged = record_tell;
-	j->batch.listener.ctx = j;
-	j->batch.options.no_names = given(j->a, "no-names") ? 2 : 0;
-	j->batch.options.checks_numbers = true;
-	j->batch.options.reports_names = j->batch.options.reports_warnings = !j->c->quiet
-									     && !j->c->json;
-	j->batch.options.is_strict = given(j->a, "strict");
-	j->batch.options.is_dry_run = dry;
-	j->batch.options.is_attended = record_is_attended(j->c, j->a);
-	if (action_select_lot(&j->typed.selection, &j->typed.statement, &j->batch, &j->lot, f) < 0)
+	if (read_typed(j, word, f) < 0 || record_open(&j->batch, j->c, j->a, f) < 0
+	    || typed_action_select(&j->typed, f) < 0)
 		return -1;
 	const unsigned members = j->typed.selection.count + j->lot.left_out;
 	if (!j->c->json && !j->c->quiet)
@@ -183,11 +130,7 @@ static int work(struct lot_job *j, const char *word, struct fault *f)
 				  "event\n",
 				  members),
 			safe(j->lot.name), members, j->lot.left_out);
-	int rc = typed_action_plan(&j->typed, f);
-	if (rc == 0 && j->batch.options.is_attended)
-		rc = confirm(j, f);
-	if (rc == 0)
-		rc = apply(j, &j->batch, f);
+	int rc = typed_action_plan(&j->typed, f) < 0 ? -1 : record_typed(&j->typed, f);
 	if (rc == 0 && !j->c->json && !j->c->quiet)
 		say_understood(j);
 	if (rc < 0 && !j->batch.result.recorded)
@@ -208,15 +151,13 @@ int lot_record(struct context *c, const char *kind, const struct arguments *a, s
 	struct lot_job *j = calloc(1, sizeof *j);
 	j->c = c;
 	j->a = a;
-	j->typed = (struct typed_action){ c, a, .batch = &j->batch };
+	j->typed = (struct typed_action){ c, a, .batch = &j->batch, .lot = &j->lot };
 	j->lot = (struct lot_selection){ given(a, "lot"), .except = j->except };
 	for (unsigned i = 0; i < a->given_count; i++)
 		j->except[i] = given_at(a, "except", i);
-	j->events = json_array();
 	j->left_out = json_array();
 	j->batch.client.fd = -1;
 	int rc = work(j, kind, f);
-	json_decref(j->events);
 	json_decref(j->left_out);
 	free(j->lot.reason);
 	typed_action_clear(&j->typed);

@@ -1,15 +1,13 @@
-/* Asks at a terminal before a command signs an event that does not fit its device. */
+/* Records a typed action. If a rule refuses it, advises the user, or asks at a terminal. */
 #ifndef TRAC_RECORD_RECORD_CONFIRM_H
 #define TRAC_RECORD_RECORD_CONFIRM_H
 
 #include "cli/record/typed_action.h"
 
-/* Returns true if a person has typed the command, and its options allow a question. */
-bool record_is_attended(const struct context *c, const struct arguments *a);
-/* Shows the misfits that a dry run of the action has found, and asks whether to record it. Fails
- * with FAULT_REFUSED unless there is no misfit, or the answer is yes. */
-int record_confirm(const struct typed_action *t, const struct batch_result *trial, struct fault *f);
-/* If the only device of the action is unknown, prints the command that the user may have meant. */
-void record_advise_unknown(const struct typed_action *t, const json_t *warnings, FILE *out);
+/* Opens the batch of trac record with the options of the command. */
+int record_open(struct batch *b, const struct context *c, const struct arguments *a,
+		struct fault *f);
+/* After a refusal, the details of the context have the commands that the user may have meant. */
+int record_typed(struct typed_action *t, struct fault *f);
 
 #endif

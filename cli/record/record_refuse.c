@@ -8,6 +8,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/example.h"
 #include "cli/record/explain.h"
+#include "cli/record/typed_action.h"
 #include "cli/terminal/wrap.h"
 #include "proto/base/shell.h"
 
@@ -134,25 +135,44 @@ static void write_options(const struct arguments *a, struct buffer *out)
 	}
 }
 
-static void write_command(const struct context *c, const struct arguments *a,
-			  const struct statement *s, const struct problems *all, struct buffer *out)
+static void write_start(const struct context *c, const struct statement *s, struct buffer *out)
 {
 	const char *home = getenv("TRAC_HOME");
-	write_format(out, "%s\n  trac",
-		     has_placeholder(all) ? _("Replace the words in capitals, and run:")
-					  : _("If you meant that, run:"));
+	write_format(out, "  trac");
 	if (home && *home ? strcmp(c->home, home) != 0 : !home_is_service(c->home)) {
 		write_format(out, " --home");
 		write_word(out, c->home);
 	}
 	write_format(out, " record");
 	write_word(out, s->word);
+}
+
+static void write_command(const struct context *c, const struct arguments *a,
+			  const struct statement *s, const struct problems *all, struct buffer *out)
+{
+	write_format(out, "%s\n",
+		     has_placeholder(all) ? _("Replace the words in capitals, and run:")
+					  : _("If you meant that, run:"));
+	write_start(c, s, out);
 	for (int i = 0; i < a->count; i++) {
 		if (!is_invalid(s, all, a->operand[i]))
 			write_word(out, a->operand[i]);
 	}
 	for (const struct problem *p = all->at; p < all->at + all->count; p++)
 		write_field(c, p, out);
+	write_options(a, out);
+	write_u8(out, '\n');
+}
+
+void record_write_confirmed(const struct typed_action *t, const char *codes, struct buffer *out)
+{
+	const struct arguments *a = t->arguments;
+	write_start(t->context, &t->statement, out);
+	for (int i = 0; i < a->count; i++) {
+		if (strncmp(a->operand[i], FIELD_CONFIRM "=", strlen(FIELD_CONFIRM "=")) != 0)
+			write_word(out, a->operand[i]);
+	}
+	write_format(out, " %s=%s", FIELD_CONFIRM, codes);
 	write_options(a, out);
 	write_u8(out, '\n');
 }

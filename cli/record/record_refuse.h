@@ -9,5 +9,8 @@
  * options, and the operands that follow the kind. Returns -1. */
 int record_refuse(struct context *c, const struct arguments *a, const struct statement *s,
 		  const struct form *form, const struct problems *problems, struct fault *f);
+/* Appends the typed command on an indented line, with the field that confirms these codes. */
+struct typed_action;
+void record_write_confirmed(const struct typed_action *t, const char *codes, struct buffer *out);
 
 #endif

@@ -23,10 +23,21 @@
 
 /* --- planning --- */
 
+int typed_action_select(struct typed_action *t, struct fault *f)
+{
+	action_plan_clear(&t->plan);
+	action_clear(&t->selection);
+	if (!t->lot)
+		return action_select_stated(&t->selection, &t->statement, t->batch, f);
+	free((void *)t->lot->reason);
+	*t->lot = (struct lot_selection){ t->lot->name, .except = t->lot->except };
+	return action_select_lot(&t->selection, &t->statement, t->batch, t->lot, f);
+}
+
 static bool may_ask(const struct typed_action *t)
 {
 	const struct context *c = t->context;
-	return !c->json && !c->quiet && t->selection.count == 1 && !t->selection.lot
+	return !t->is_final && !c->json && !c->quiet && t->selection.count == 1 && !t->selection.lot
 	       && t->selection.device->is_open && person_is_there(c->out);
 }
 
@@ -109,6 +120,17 @@ static int ask_details(struct typed_action *t, unsigned *asked, struct fault *f)
 	return rc;
 }
 
+static int check_complete(const struct typed_action *t, unsigned device, struct fault *f)
+{
+	struct fields event = { 0 };
+	int rc = fields_copy(&event, &t->selection.device[device].event, f);
+	fields_drop(&event, "attachment"); /* It may still be the path of a file. */
+	if (rc == 0)
+		rc = recording_validate(t->batch, &event, f);
+	fields_clear(&event);
+	return rc;
+}
+
 int typed_action_plan(struct typed_action *t, struct fault *f)
 {
 	struct action_request request = { .statement = &t->statement, .batch = t->batch };
@@ -119,13 +141,78 @@ int typed_action_plan(struct typed_action *t, struct fault *f)
 		action_plan_clear(&t->plan);
 		rc = action_plan(&t->selection, &request, &t->plan, f);
 		for (unsigned i = 0; rc == 0 && i < t->plan.count; i++) {
-			if (action_validate(&t->plan, i, t->batch, f) < 0)
+			if (action_validate(&t->plan, i, t->batch, f) < 0
+			    || (may_ask(t) && check_complete(t, i, f) < 0))
 				rc = ask_or_refuse(t, i, f);
 		}
 		if (rc == 0 && may_ask(t))
 			rc = ask_details(t, &asked, f);
 	} while (rc > 0);
+	t->is_final = true;
 	return rc;
+}
+
+/* --- recording --- */
+
+/* Replaces the error of an event that could not be built with the list of all its problems. */
+static int explain_invalid(struct typed_action *t, struct fault *f)
+{
+	struct fault why;
+	if (fault_is_refusal(f, &(uint64_t){ 0 }) || t->batch->client.fd < 0)
+		return -1;
+	for (unsigned i = 0; i < t->plan.count; i++) {
+		if (check_complete(t, i, &why) < 0)
+			return ask_or_refuse(t, i, f);
+	}
+	return -1;
+}
+
+/* A lot that needs several requests is tried first. */
+static int try_lot(struct typed_action *t, struct fault *f)
+{
+	struct batch *b = t->batch;
+	if (b->options.is_dry_run
+	    || !action_event_at(&t->plan, BATCH_ROWS, &(unsigned){ 0 }, &(enum planned_event){ 0 }))
+		return 0;
+	struct batch *trial = malloc(sizeof *trial);
+	int rc = batch_open(trial, b->client.home, f);
+	trial->options = b->options;
+	trial->options.is_dry_run = true;
+	trial->options.reports_names = trial->options.reports_warnings = false;
+	if (rc == 0)
+		rc = action_add(&t->plan, trial, f) < 0 ? -1 : batch_send(trial, f);
+	if (rc < 0)
+		json_array_extend(b->result.warnings, trial->result.warnings);
+	b->result.refused = trial->result.refused;
+	batch_close(trial);
+	free(trial);
+	return rc;
+}
+
+/* The plan is completed from the history, so it is made again if somebody has written since. */
+static int lock_plan(struct typed_action *t, struct fault *f)
+{
+	struct batch *b = t->batch;
+	if (fields_value(&t->statement.event, "attachment")) /* Reading a file may take long. */
+		return 0;
+	for (unsigned i = 0; i < t->plan.count; i++)
+		batch_expect_fields(b, &t->selection.device[i].event);
+	const int has_grown = batch_read_expected(b, f) < 0 ? -1 : batch_lock(b, f);
+	if (has_grown <= 0)
+		return has_grown;
+	return typed_action_select(t, f) < 0 ? -1 : typed_action_plan(t, f);
+}
+
+int typed_action_record(struct typed_action *t, struct fault *f)
+{
+	struct fault ignored; /* An empty batch only releases its lock. */
+	const int rc = try_lot(t, f) < 0 || lock_plan(t, f) < 0 ? -1
+								: action_add(&t->plan, t->batch, f);
+	if (rc == 0)
+		return batch_send(t->batch, f);
+	batch_truncate(t->batch, 0);
+	batch_send(t->batch, &ignored);
+	return t->context->details ? -1 : explain_invalid(t, f);
 }
 
 void typed_action_clear(struct typed_action *t)

@@ -11,13 +11,19 @@ struct typed_action {
 	struct batch *batch;
 	uint8_t id[EVENT_ID_SIZE];
 	struct statement statement;
+	struct lot_selection *lot; /* NULL unless the action is for a lot */
 	struct selection selection;
 	struct action_plan plan;
+	bool is_final; /* No further question may be asked. */
 };
 
+/* Looks up the devices of the statement, or those of the lot. */
+int typed_action_select(struct typed_action *t, struct fault *f);
 /* Makes a valid plan for the selected devices. At a terminal, it asks for what is missing.
  * Otherwise one error lists all problems. */
 int typed_action_plan(struct typed_action *t, struct fault *f);
+/* Records the plan, whole or not at all. */
+int typed_action_record(struct typed_action *t, struct fault *f);
 /* Appends what an event of a device means, such as "laptop HP, received from a company". */
 void typed_action_describe(const struct typed_action *t, unsigned device,
 			   const struct fields *event, struct buffer *out);

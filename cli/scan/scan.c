@@ -13,6 +13,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/recording.h"
+#include "cli/core/review/review.h"
 #include "cli/core/unsent/unsent.h"
 #include "cli/core/wording/event_sentence.h"
 #include "cli/core/wording/name.h"
@@ -30,7 +31,6 @@
 #define HEAP_MS (30 * 60 * INT64_C(1000))
 
 struct scan {
-	char repeat_id[2 * EVENT_ID_SIZE + 1]; /* the event just questioned as a repetition */
 	struct context *c;
 	struct talk talk;
 	struct batch batch;
@@ -42,6 +42,7 @@ struct scan {
 	struct selection all;          /* one act for all of them; without devices: none is open */
 	struct talk group;             /* asks about the first device of that act */
 	char person[TEXT_MAX + 1];     /* who gets what is to be recorded; "": not said */
+	unsigned refusals;             /* of all events of a pipe */
 };
 
 /* Who is spoken with: of several devices, the first one is asked about. */
@@ -240,18 +241,38 @@ static void take_back(struct scan *b)
 
 /* --- recording --- */
 
-/* A repetition is refused once, so that the next yes for the same event confirms it. */
-static void note_repetition(struct scan *b, const struct fields *event, const struct warnings *w)
+/* Returns the pending event that has this line in the batch. A removal is sent before them. */
+static struct fields *find_pending(struct talk *s, unsigned line)
 {
-	const char *id = w->text[WARNING_REPEATED] ? fields_value(event, "id") : NULL;
-	if (id)
-		snprintf(b->repeat_id, sizeof b->repeat_id, "%s", id);
+	const unsigned first = 1 + (s->form.removal.count > 0);
+	return &s->pending[line > first ? line - first : 0];
 }
 
-static bool confirms_repetition(const struct scan *b, const struct fields *event)
+/* The next yes for a refused event confirms it. The lines of a pipe answer no question. */
+static void offer_confirmation(struct scan *b, struct fields *event, const struct warnings *w)
 {
-	const char *id = fields_value(event, "id");
-	return id && !strcmp(id, b->repeat_id);
+	if (warnings_first(w) == WARNING_COUNT)
+		return;
+	b->refusals += b->talk.is_piped;
+	if (b->talk.is_piped)
+		return;
+	talk_confirm(event, w);
+	form_append_line(&b->out, _("If the event is true, answer yes again to record it anyway."));
+}
+
+/* Puts a refused event of a pipe into the review list. */
+static bool set_aside(void *scan, unsigned line, const struct fault *why)
+{
+	struct scan *b = scan;
+	struct fault ignored; /* The event then stays pending. */
+	if (!fault_is_refusal(why, &(uint64_t){ 0 }) || b->talk.form.removal.count
+	    || waiting_keep_action(b->c->home, "trac scan", find_pending(&b->talk, line),
+				   action_now().id, why, &ignored) < 0)
+		return false;
+	form_append_fault(why, &b->out);
+	b->talk.set_aside++;
+	b->refusals++;
+	return true;
 }
 
 /* Opens the batch again if tracd has closed its connection. */
@@ -275,11 +296,9 @@ static int send_events(struct scan *b, struct activity_commit *act, unsigned *se
 					  .is_one_action = act != NULL };
 	int rc = reconnect(b, f);
 	const uint64_t before = b->batch.result.acknowledged;
-	/* The dialogue has shown the warnings that follow from the device's status. */
 	b->batch.options.reports_warnings = true;
-	b->batch.options.confirmed = act ? WARNINGS_OF_STATUS : NULL;
-	if (act && confirms_repetition(b, s->pending))
-		b->batch.options.confirmed = WARNINGS_OF_STATUS ",repeated";
+	b->batch.listener = (struct batch_listener){ .refused = s->is_piped ? set_aside : NULL,
+						     .ctx = b };
 	b->batch.result.refused = (struct warnings){ 0 };
 	if (act)
 		activity_commit_begin(act, &b->batch);
@@ -292,7 +311,6 @@ static int send_events(struct scan *b, struct activity_commit *act, unsigned *se
 	if (act)
 		activity_commit_end(act);
 	answered_clear(&events);
-	note_repetition(b, s->pending, &b->batch.result.refused);
 	*sent = (unsigned)(b->batch.result.acknowledged - before);
 	return rc;
 }
@@ -328,7 +346,10 @@ static void send_pending(struct scan *b)
 	const bool is_act = s->pending_count == 1 && s->form.known.ident.count
 			    && action_of_event(s->pending);
 	const int rc = is_act ? send_act(b, &sent, &f) : send_events(b, NULL, &sent, &f);
+	struct fields *refused = find_pending(s, b->batch.result.stopped_at);
 	talk_sent(s, sent, rc < 0 ? lang_fault(&f, words) : NULL, &b->out);
+	if (rc < 0)
+		offer_confirmation(b, refused - sent, &b->batch.result.refused);
 }
 
 /* Looks the device up. An error of tracd is printed and the dialogue goes on; the user can scan
@@ -473,8 +494,7 @@ static void record_all(struct scan *b)
 		list[i] = b->all.device[i].typed;
 	fields_add(&answers, "commune", b->talk.form.commune, &f);
 	fields_add(&answers, ANSWER_PERSON, b->person, &f);
-	if (confirms_repetition(b, s->pending))
-		fields_add(&answers, ANSWER_CONFIRMED, warning_code(WARNING_REPEATED), &f);
+	fields_say(&answers, &f, ANSWER_CONFIRMED, fields_value(s->pending, FIELD_CONFIRM), NULL);
 	for (unsigned i = 0; form_step_of(s->form.kind->name, i, &q); i++) {
 		snprintf(name, sizeof name, "%s.%s", s->form.kind->name, q.field);
 		/* place=A3 is an answer, too, which no question remembers */
@@ -503,7 +523,7 @@ static void record_all(struct scan *b)
 	if (rc < 0) {
 		write_format(&b->out, "%s", text_end(&a.notes));
 		form_append_fault(&f, &b->out);
-		note_repetition(b, s->pending, &a.unconfirmed);
+		offer_confirmation(b, b->group.pending, &a.unconfirmed);
 	} else {
 		say_recorded(b, a.count);
 		fields_clear(&b->heap);
@@ -535,36 +555,6 @@ static enum talk_act line_all(struct scan *b, const char *line, bool is_known_de
 
 /* --- lines --- */
 
-/* Whether the line is a number that belongs to another thing, or may name a person; says so. */
-static bool is_mixed(struct scan *b, const char *line)
-{
-	struct talk *s = scan_talk(b);
-	char typed[FIELD_NAME_SIZE], name[FIELD_NAME_SIZE];
-	const char *equals = strchr(line, '=');
-	struct fields said = { 0 };
-	struct form_step step;
-	struct fault ignored;
-	if (s->want == WANT_DEVICE || talk_command(line) != COMMAND_NONE)
-		return false;
-	const bool is_answer = s->want == WANT_FIELD
-			       && form_step_of(s->form.kind->name, s->step, &step);
-	if (equals && (size_t)(equals - line) < sizeof typed) {
-		snprintf(typed, sizeof typed, "%.*s", (int)(equals - line), line);
-		if (field_typed(s->form.kind, typed, name, &ignored) == 0)
-			fields_add(&said, name, equals + 1, &ignored);
-	} else if (is_answer) {
-		fields_add(&said, step.field, line, &ignored);
-	}
-	const char *disk = is_answer && !strcmp(step.field, "medium.serial") ? line : NULL;
-	/* The serial number may follow a position in the list. */
-	if (is_answer && form_needs_disk(&s->form, step.field))
-		disk = strrchr(line, ' ') ? strrchr(line, ' ') + 1 : line;
-	const bool mixed = action_has_foreign_number(b->c->home, &s->form, &said, disk,
-						     talk_tag_in(s, line), &b->out);
-	fields_clear(&said);
-	return mixed;
-}
-
 /* Takes the name of who gets it, which is neither an answer nor a device. */
 static bool take_person(struct scan *b, const char *line)
 {
@@ -593,7 +583,7 @@ static enum talk_act take_line(struct scan *b, const char *text, size_t size)
 		return TALK_ASK;
 	}
 	snprintf(line, sizeof line, "%.*s", (int)size, text);
-	if (take_person(b, line) || is_mixed(b, line))
+	if (take_person(b, line))
 		return TALK_ASK;
 	/* a device may be scanned where a text is asked for; a sticker may be that of a device, and
 	 * a SIRET has digits alone */
@@ -758,6 +748,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		rc = fault_set(f, FAULT_USAGE, "the input ended, and the pending events (%u) were "
 					       "not recorded. End the input with an empty line to "
 					       "record them", b->talk.pending_count);
+	if (rc == 0 && b->refusals)
+		rc = fault_set(f, FAULT_INPUT, "events that were refused: %u. Run trac review to "
+					       "decide about them", b->refusals);
 	talk_clear(&b->talk);
 	talk_clear(&b->group);
 	action_clear(&b->all);

@@ -582,6 +582,8 @@ void talk_sent(struct talk *s, unsigned count, const char *why, struct buffer *o
 {
 	write_format(out, dngettext("trac", "recorded: %u event\n",
 				    "recorded: %u events\n", count), count);
+	count += s->set_aside;
+	s->set_aside = 0;
 	count -= count && s->form.removal.count; /* It is sent first, and is not pending. */
 	assert(count <= s->pending_count);
 	if (why)

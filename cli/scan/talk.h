@@ -65,6 +65,7 @@ struct talk {
 	char at_hand[TEXT_MAX + 1];        /* the device that was worked on last; "": none */
 	const struct kind *named;          /* typed in place of it: talk_go_on(); NULL: none */
 	unsigned warned;                   /* tag of a kind that was refused once */
+	struct warnings foreseen;          /* what the user confirms by choosing it again */
 	unsigned step, answers;
 	bool repeats;                      /* the event before; what = may not answer was asked */
 	struct talk_answer answer[64];
@@ -81,6 +82,7 @@ struct talk {
 	unsigned older;                    /* so many newer ones were offered before */
 	const struct talk_done *wrong;     /* the one to be taken back; NULL: not chosen yet */
 	uint64_t recorded;
+	unsigned set_aside;                /* Of the events just sent, these wait for review. */
 	int64_t now_ms;                    /* when the last line came */
 
 	struct fields last;                /* owned; what is remembered: talk_remember() */

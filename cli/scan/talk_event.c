@@ -214,6 +214,8 @@ void talk_finish(struct talk *s, const struct form_now *now, struct buffer *out)
 		s->want = WANT_MORE;
 		return;
 	}
+	if (s->warned == s->form.kind->tag)
+		talk_confirm(l, &s->foreseen);
 	s->last_kind = s->form.kind;
 	talk_remember(s, "kind", s->form.kind->name);
 	if (!s->form.known.is_loose)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/core/actions/actions.h"
+#include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "cli/scan/talk_event.h"
 #include "cli/scan/talk_say.h"
@@ -151,7 +152,7 @@ const struct kind *talk_kind_next(const struct talk *s)
 }
 
 /* Prints the warnings of the chosen kind, and returns the kind that removes the first one. */
-static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
+static const struct kind *say_warnings(struct talk *s, struct buffer *out)
 {
 	/* The mode is asked later, so the one with the most warnings is assumed. */
 	const Trac__MadeAvailable loan = { .mode = TRAC__MODE__LOAN };
@@ -159,8 +160,8 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 					  &loan);
 	/* The dialogue has already called an unknown device new. */
 	if (form_life(&s->form) && !s->form.known.is_new)
-		warnings_add_misfit(&w, misfit_foresee(form_life(&s->form), s->form.member,
-						       s->form.kind));
+		warnings_foresee(&w, form_life(&s->form), s->form.member, s->form.kind);
+	s->foreseen = w;
 	for (enum warning i = 0; i < WARNING_COUNT; i++) {
 		if (w.text[i]
 		    && i != WARNING_NOT_WORKING) /* form_append_broken() names the defects. */
@@ -175,6 +176,7 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 		return next_by_life(&s->form.known);
 	case WARNING_HELD_ELSEWHERE:
 	case WARNING_NEVER_RECEIVED:
+	case WARNING_NOT_ARRIVED:
 		return kind_by_name(*s->form.known.place.shipment ? "transfer_received" : "received");
 	case WARNING_NOT_ERASED:
 		return kind_by_tag(TRAC__EVENT__BODY_DATA_ERASED);
@@ -192,7 +194,7 @@ static const struct kind *say_warnings(const struct talk *s, struct buffer *out)
 
 /* Says what speaks against the chosen kind. Returns the kind to record first, or NULL if the choice
  * needs no confirmation. */
-static const struct kind *find_first(const struct talk *s, struct buffer *out)
+static const struct kind *find_first(struct talk *s, struct buffer *out)
 {
 	const struct form_known *k = &s->form.known;
 	const unsigned tag = s->form.kind->tag;
@@ -245,12 +247,23 @@ bool talk_kind_warn(struct talk *s, struct buffer *out)
 			 "(decree 2022-190). If the missing steps were done but not recorded, "
 			 "repeat your choice to override this warning.")
 		     : !warnings_concern(s->form.kind) || state_has_left(s->form.known.status.state)
-		     ? _("If this event is not a duplicate, select the same type of event again to "
-			 "record it anyway.")
+		     ? _("If the event is true, repeat your choice to record it anyway.")
 		     : _("If the device is leaving the workshop despite this warning, repeat your "
 			 "choice to confirm."));
 	s->warned = s->form.kind->tag;
 	s->form.kind = first;
 	s->want = WANT_KIND;
 	return true;
+}
+
+void talk_confirm(struct fields *event, const struct warnings *w)
+{
+	const char *earlier = fields_value(event, FIELD_CONFIRM);
+	struct buffer codes = { .max = FORM_TEXT_MAX };
+	warnings_write_codes(w, &codes);
+	if (codes.used && earlier)
+		write_format(&codes, ",%s", earlier);
+	if (codes.used)
+		fields_set(event, FIELD_CONFIRM, text_end(&codes), &(struct fault){ 0 });
+	buffer_clear(&codes);
 }

@@ -24,4 +24,8 @@ void talk_kind_remember(struct talk *s);
  * must be chosen again. */
 bool talk_kind_warn(struct talk *s, struct buffer *out);
 
+struct warnings;
+/* Adds to an event the field that confirms these warnings, beside those that it has. */
+void talk_confirm(struct fields *event, const struct warnings *w);
+
 #endif

@@ -18,6 +18,7 @@ static const char *const queries[] = {
 	[ACTIONS_OF_PERSON] = SELECT_WHERE("person = ?1 AND person <> ''"),
 	[ACTIONS_OF_HAND_OVER] = SELECT_WHERE("hand_over = ?1 AND hand_over <> ''"),
 	[ACTIONS_UNDOING] = SELECT_WHERE("subject = ?1 AND kind = 'undo'"),
+	[ACTIONS_CORRECTING] = SELECT_WHERE("kind IN ('edited', 'undo')"),
 };
 
 int actions_select(struct private_db *db, const struct action_query *q, unsigned limit,

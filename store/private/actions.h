@@ -22,7 +22,8 @@ enum action_filter {
 	ACTIONS_OF_KIND,
 	ACTIONS_OF_PERSON,
 	ACTIONS_OF_HAND_OVER,
-	ACTIONS_UNDOING, /* the value is the subject of an undo */
+	ACTIONS_UNDOING,    /* the value is the subject of an undo */
+	ACTIONS_CORRECTING, /* edits and undos; ignores the value */
 };
 
 struct action_query {

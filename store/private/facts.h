@@ -37,6 +37,8 @@
 #define FACT_LIST_ROW "list-row "
 /* In a backup: rows that were still in the journal (journal_rows.h). */
 #define FACT_JOURNAL_ROWS "journal-rows"
+/* The last edit or undo, by its position among the actions, that private data have followed. */
+#define FACT_FOLLOWED_UP "followed-up"
 /* The check value of the key that encrypts this database's rows (key_check.h). */
 #define FACT_HASH_KEY "hash-key"
 

@@ -53,6 +53,13 @@ int review_items_select(struct private_db *db, review_visit *visit, void *ctx, s
 	return sql_finish(&r, f) < 0 ? -1 : rc;
 }
 
+int64_t review_items_last(struct private_db *db, struct fault *f)
+{
+	int64_t last = 0;
+	const char *sql = "SELECT coalesce(max(number), 0) FROM review_items";
+	return sql_number(db, sql, NULL, &last, f) < 0 ? -1 : last;
+}
+
 int review_items_store(struct private_db *db, const struct review_row *row, struct fault *f)
 {
 	const int rc = sql_run(

@@ -18,6 +18,8 @@ struct review_row {
 typedef int review_visit(void *ctx, const struct review_row *row, struct fault *f);
 /* Visits all items, in the order of their numbers. */
 int review_items_select(struct private_db *db, review_visit *visit, void *ctx, struct fault *f);
+/* Returns the highest number, 0 if there is no item, or -1. */
+int64_t review_items_last(struct private_db *db, struct fault *f);
 /* Adds the item, or updates the one with its number. */
 int review_items_store(struct private_db *db, const struct review_row *row, struct fault *f);
 /* Deletes accepted and dismissed items, except the `keep` with the highest numbers. */

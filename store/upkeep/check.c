@@ -11,8 +11,8 @@
 #include "store/derived/derived.h"
 #include "store/index/index.h"
 #include "store/log/run.h"
-#include "store/upkeep/checker.h"
 #include "store/upgrade/old_index.h"
+#include "store/upkeep/checker.h"
 
 /* Smallest size that an entry takes in LMDB with its number and its place. */
 #define ENTRY_ROW_MIN 16

@@ -121,6 +121,7 @@ def create_network(authority, workshop):
         workshop.trac('member', 'request', '-o', workshop.home / 'request')
         authority.trac('member', 'admit', workshop.home / 'request')
         authority.trac('record', 'stocked', 'serial=8CB0000001', 'maker=HP', 'place=shop',
+                       'confirm=not_arrived',
                        'commune=31555')
         with workshop.running():
             wait_for('the workshop joins', lambda: workshop.succeeds('show', '8CB0000001'), 90)

@@ -37,7 +37,8 @@ READERS = [
     # A lookup completes the hand-overs of this workshop, for the module to read. The comparison of
     # two events only asks whether there is a name to leave out.
     (r'client_(recipients|hand_overs)|recipient_name',
-     ('cli/core/parties/', 'cli/core/provenance/query.c', 'cli/core/recording/misfit.c')),
+     ('cli/core/parties/', 'cli/core/provenance/query.c', 'cli/core/recording/repetition.c',
+      'cli/core/recording/requests.c')),
 ]
 
 
@@ -132,8 +133,8 @@ def check_symbols(owners, uses):
     senders = {source for source, symbol in uses
                if source.startswith('cli/') and symbol.startswith('trac__append_request__')}
     senders |= {source for source, symbol in uses if symbol == 'append_request_send'}
-    if senders != {SENDER, QUEUE} or (QUEUE, 'batch_admit') not in uses:
-        yield f'only {QUEUE} may send events, after batch_admit(); found {sorted(senders)}'
+    if senders != {SENDER, QUEUE} or (QUEUE, 'rules_apply') not in uses:
+        yield f'only {QUEUE} may send events, after rules_apply(); found {sorted(senders)}'
 
 
 if __name__ == '__main__':

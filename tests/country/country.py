@@ -278,7 +278,7 @@ def journey(c):
         giver.trac("record", "--quiet", "transfer_sent", "serial=" + serial, "maker=HP", "commune=31555",
                    "recipient=" + taker.name, "nature=ownership")
         taker.trac("record", "--quiet", "received", "serial=" + serial, "maker=HP", "commune=31555",
-                   "origin=external", "donor_type=company")
+                   "origin=network")
         c.recorded += 2
     c.know_all()
     c.authority.trac("member", "revoke", "--reason", "retired", path[0].name)

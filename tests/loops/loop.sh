@@ -11,6 +11,7 @@ BUILD=${1:-build}
 file=$2
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming foreign_disk
 need_built loops/loop
 
 data=$WORK/data

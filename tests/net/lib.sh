@@ -165,6 +165,21 @@ next_port() {
 # shellcheck disable=SC2086  # the node's clock, if it has one, is a command of several words
 trac() { ${CLOCK[$1]:-} "$BIN/trac" --home "$WORK/$1" "${@:2}"; }
 
+# confirming CODE...: from now on, trac record and trac import confirm these contradictions. It is
+# for a test about something else, whose events lack an arrival or conflict on purpose.
+confirming() {
+	local real folder=$WORK/.confirming IFS=,
+	real=$(cd "$BUILD" && pwd)
+	mkdir -p "$folder/bin"
+	ln -sf "$real"/bin/* "$folder/bin"
+	find "$real" -mindepth 1 -maxdepth 1 ! -name bin -exec ln -sf -t "$folder" {} +
+	rm "$folder/bin/trac"
+	sed "s|@TRAC@|$real/bin/trac|; s|@CODES@|$*|" tests/lib/confirming.sh >"$folder/bin/trac"
+	chmod +x "$folder/bin/trac"
+	# shellcheck disable=SC2034 # for tests that change $BIN
+	BIN=$folder/bin TODAY=$folder/bin
+}
+
 # look NAME KEY: sets $SEEN to a number or boolean in `trac status --json`
 look() {
 	local all end=$'\n",}'
@@ -460,6 +475,6 @@ left_by_scan() {
 	mkdir -p "$XDG_STATE_HOME/trac-scan"
 	for serial in "$@"; do
 		printf '%s\n' kind=stocked "serial=$serial" maker=HP place=shop date=2026-01-05 \
-			commune=31555 "id=$(printf %s "$serial" | md5sum | head -c 32)" ''
+			commune=31555 confirm=not_arrived "id=$(printf %s "$serial" | md5sum | head -c 32)" ''
 	done >"$XDG_STATE_HOME/trac-scan/$(printf %08x "$hash")-0"
 }

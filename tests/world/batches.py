@@ -24,6 +24,9 @@ from entrances import Api  # noqa: E402
 DEVICES = [f'5CG{n * 7919:06}XY' for n in range(1, 13)]
 NEEDS = [f'n-7f3a9c{n:02}' for n in range(12)]
 RECORDS = 170
+# Most records confirm whatever they contradict, so that the histories get odd.
+CODES = ('already_gone,already_here,foreign_disk,never_left,never_received,not_arrived,not_working,'
+         'repeated,request_met,request_taken,reserved,still_away,unknown_request,wrong_reason')
 HOUSEHOLD = {'recipient_type': 'final_user', 'public': 'low_income', 'department': '31'}
 RETRIED_WIPE = [{'kind': 'wiped', 'result': 'failure'}, {'kind': 'wiped'}]
 
@@ -65,9 +68,10 @@ def generate(seed, is_list):
             record['date'] = str(datetime.date(2025, 1, 1) + datetime.timedelta(number))
         elif 'maker' not in record and chance.random() < 0.2:
             record['note'] = f'remark {number}'
-        records.append(record)
+        records.append(record | {'confirm': CODES} if chance.random() < 0.9 else record)
     if not is_list:  # A batch builds these pairs within a millisecond.
-        records += [step | {'serial': device} for device in DEVICES for step in RETRIED_WIPE]
+        records += [step | {'serial': device, 'confirm': CODES}
+                    for device in DEVICES for step in RETRIED_WIPE]
     return records
 
 

@@ -101,7 +101,12 @@ class Program(Entrance):
         events = [{'kind': KINDS[action.kind], 'serial': one.serial, 'maker': 'HP',
                    'id': next(self.ids), **fields(action, one)}
                   | ({'date': action.day} if action.day else {}) for one in action.laptops]
-        self.check_before(events, any(action.warnings.values()) or bool(action.unknown))
+        self.check_before(events, any(action.warnings.values()) or bool(action.unarrived))
+        for event, laptop in zip(events, action.laptops, strict=True):
+            codes = action.contradictions(laptop)
+            if codes:
+                self.check_refused(event, codes)
+                event['confirm'] = ','.join(sorted(codes))
         recorded, warnings = self.send(events)
         assert recorded == len(events), f'{recorded} of {events} are recorded'
         if action.is_retried:
@@ -110,6 +115,18 @@ class Program(Entrance):
 
     def check_before(self, events, is_warned):
         pass
+
+    def check_refused(self, event, codes):
+        size = self.trac('status')['own_size']
+        answer = self.refuse(event)
+        found = {one['code'] for one in answer['warnings'] if one.get('contradicts')}
+        assert found == codes, answer
+        assert self.trac('status')['own_size'] == size, f'{event} is signed'
+
+    def dismiss(self, answer):
+        (item,) = self.trac('review')['items']
+        self.trac('review', '--dismiss', str(item['number']), '--reason', 'other')
+        return answer
 
     def check_retry(self, answer, warnings):
         assert answer == (0, warnings), f'the retry answers {answer}'
@@ -122,6 +139,9 @@ class Record(Program):
     def check_before(self, events, is_warned):
         if is_warned and len(events) == 1:
             self.trac('record', '--strict', *self.words(events[0]), statuses=[65])
+
+    def refuse(self, event):
+        return self.trac('record', *self.words(event), statuses=[65])
 
     def send(self, events):
         answers = [self.trac('record', *self.words(event)) for event in events]
@@ -162,6 +182,9 @@ class Lot(Words):
 
 
 class Stream(Program):
+    def refuse(self, event):
+        return self.dismiss(self.trac('record', '-', text=json.dumps(event), statuses=[65]))
+
     def send(self, events):
         answer = self.trac('record', '-', text=''.join(json.dumps(e) + '\n' for e in events))
         return answer['recorded'], answer['warnings']
@@ -193,6 +216,9 @@ class Api(Program):
         if is_warned:
             self.post('?strict=true', events, 422)
 
+    def refuse(self, event):
+        return self.post('', [event], 422)
+
     def send(self, events):
         tried, answer = self.post('?dry_run=true', events), self.post('', events)
         assert ([tried[key] for key in ('would_record', 'repeated', 'warnings')]
@@ -202,7 +228,6 @@ class Api(Program):
 
 class Import(Program):
     """A spreadsheet with a column for each field."""
-    checks_numbers = False
 
     def check_before(self, events, is_warned):
         for event in events:
@@ -211,13 +236,20 @@ class Import(Program):
     def check_retry(self, answer, warnings):
         assert answer[0] == 0, f'the retry answers {answer}'
 
-    def send(self, events):
+    def write_sheet(self, events):
         path = self.write('.csv', '')
         with open(path, 'w', newline='') as file:
-            sheet = csv.DictWriter(file, list(events[0]), delimiter=';')
+            sheet = csv.DictWriter(file, {name: None for event in events for name in event},
+                                   delimiter=';')
             sheet.writeheader()
             sheet.writerows(events)
-        answer = self.trac('import', path)
+        return path
+
+    def refuse(self, event):
+        return self.dismiss(self.trac('import', self.write_sheet([event]), statuses=[65]))
+
+    def send(self, events):
+        answer = self.trac('import', self.write_sheet(events))
         return answer['recorded'], answer['warnings']
 
 
@@ -268,8 +300,9 @@ class Scan(Entrance):
         self.shown = ''
         self.enter(KINDS[action.kind])
         codes = codes_in(self.shown)
-        assert ('What happened' in self.prompt) == bool(codes), self.shown
-        if codes:
+        is_warned = bool(codes) or 'has not arrived' in self.shown
+        assert ('What happened' in self.prompt) == is_warned, self.shown
+        if is_warned:
             self.enter(KINDS[action.kind])
         if action.kind == 'wiped' and 'What is it?' in self.prompt:
             self.enter('laptop')
@@ -278,6 +311,11 @@ class Scan(Entrance):
             self.enter(pending.pop(0) if pending else '-')
         assert not pending, f'{pending} were not asked for: {self.shown}'
         self.enter('y')
+        # The dialogue shows in advance what it can tell without the details.
+        is_refused = bool(action.contradictions(laptop)) and not is_warned
+        assert ('confirm=' in self.shown) == is_refused, self.shown
+        if is_refused:
+            self.enter('y')
         assert 'recorded: 1 event' in self.shown, self.shown
         return codes
 
@@ -330,14 +368,15 @@ class Form(Entrance):
         page = self.shop.get(f'/device/{laptop.serial}?act={action.kind}&new=1&thing=device')
         form = ActionForm(page)
         body = self.fill(form, action, laptop)
-        is_unknown = laptop.serial in action.unknown & action.unarrived
-        assert ('not_arrived' in (form.confirmation or '')) == is_unknown, form.confirmation
+        is_unarrived = laptop.serial in action.unarrived
+        assert ('not_arrived' in (form.confirmation or '')) == is_unarrived, form.confirmation
         if not form.confirmation:
             self.submit(action, body)
             return set()
         codes = set(form.confirmation.split(',')) - {'not_arrived'}
         assert codes_in(re.search('name="a.confirmed".*', page)[0]) == codes
-        assert not self.shop.post('/act', body), 'a risk is recorded without a confirmation'
+        if codes or action.contradictions(laptop):
+            assert not self.shop.post('/act', body), 'a risk is recorded without a confirmation'
         self.submit(action, body | {'a.confirmed': form.confirmation})
         return codes
 
@@ -358,7 +397,10 @@ class Tray(Form):
         form = ActionForm(page)
         included = [device.split()[1] for device in form.fields.get('device', [])]
         if included:
-            self.submit(action, self.fill(form, action, action.laptops[0]))
+            body = self.fill(form, action, action.laptops[0])
+            if 'a.weight_grams' in body:  # The tray asks for the total.
+                body['a.weight_grams'] = f'{2 * len(included)} kg'
+            self.submit(action, body)
         shown = {}
         for laptop in action.laptops:
             row = next(row for row in re.findall('<li.*?</p>', page, re.S) if laptop.serial in row)

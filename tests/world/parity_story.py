@@ -43,7 +43,14 @@ class Action:
     is_retried: bool = False
     warnings: dict = field(default_factory=dict)  # the expected codes, by serial number
     unarrived: set = field(default_factory=set)  # the serial numbers of work without an arrival
-    unknown: set = field(default_factory=set)  # those whose first event this is, unless it arrives
+
+    def contradictions(self, laptop):
+        """Returns the codes without which the action is refused for that device."""
+        codes = self.warnings[laptop.serial] & {'already_gone', 'never_received'}
+        is_bad_news = self.answers.get('result') == 'failure'
+        if laptop.serial in self.unarrived and not is_bad_news:
+            codes.add('not_arrived')
+        return codes
 
 
 @dataclass
@@ -96,9 +103,7 @@ class Story:
         self.steps.append(Action(kind, laptops, day, answers, self.errs('retry', .15),
                                  {one.serial: one.warnings(kind) for one in laptops},
                                  {one.serial for one in laptops if not one.was_received
-                                  and kind not in ('received', 'sold', 'recycled')},
-                                 {one.serial for one in laptops
-                                  if not one.state and kind != 'received'}))
+                                  and kind not in ('received', 'sold', 'recycled')}))
         for laptop in laptops:
             laptop.was_received |= kind == 'received'
             laptop.is_locked |= kind == 'locked'

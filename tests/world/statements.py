@@ -43,7 +43,8 @@ DISK_WORK = [
                   'part': 'new'}, {}),
     ('repaired réparé', {'operation': 'storage', 'old_disk': 'none'}, {}),
 ]
-READY = ('ready refurbished reconditionné', {'grade': 'a'}, {})
+# A defect lasts until its repair is recorded, which a story may omit.
+READY = ('ready refurbished reconditionné', {'grade': 'a', 'confirm': 'not_working'}, {})
 LENT = ('lent loaned prêté', {'due': '2030-01-31'}, HOUSEHOLD)
 RETURNED = ('retourné return', {}, {'reason': 'loan_ended'})
 DEPARTURES = [

@@ -138,7 +138,7 @@ class Network:
     def not_certified(self, devices):
         """Returns the devices that the workshop of their donor does not certify as erased."""
         found = set()
-        for workshop in WORKSHOPS:
+        for workshop in {d.route[0] for d in devices}:
             with open(f"{self.work}/list", "w") as file:
                 file.writelines(d.serial + "\n" for d in devices if d.route[0] == workshop)
             shutil.rmtree(f"{self.work}/proof", ignore_errors=True)

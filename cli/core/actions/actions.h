@@ -100,11 +100,6 @@ int action_look_up(const char *home, const char *typed, bool french, struct form
 void action_find_containing(const char *home, const char *typed, struct form_known *known);
 /* Returns true if the value names one device, and not a part of one. */
 bool action_names_device(const char *home, const char *value);
-/* Returns true, and appends the reason, if the typed number of a disk or a sticker belongs to
- * another item. Such a number would merge two devices, or count a wipe for a disk that nobody has
- * seen. Either number may be NULL. */
-bool action_has_foreign_number(const char *home, struct form *device, const struct fields *answers,
-			       const char *disk, const char *tag, struct buffer *out);
 
 /* --- selecting devices --- */
 
@@ -193,7 +188,7 @@ struct action_request {
 	/* A statement replaces the action and the answers. This batch will record it. */
 	const struct statement *statement;
 	struct batch *batch;
-	bool is_id_final; /* See struct action_sink. */
+	bool is_id_final; /* The id is derived from a row, so household_id() must not change it. */
 };
 
 /* Records the action for all selected devices. FAULT_INPUT means that an answer was refused, or

@@ -364,11 +364,13 @@ static enum advice_severity find_objection(const struct form *s, const struct ac
 	return how == ADVICE_NONE ? against_work(s, tag, why) : how;
 }
 
-static enum misfit foresee_misfit(const struct form *s, const struct action *k)
+static struct warnings foresee(const struct form *s, const struct action *k)
 {
-	if (s->known.is_loose || k->id == ACTION_NOT_COMING || !(form_life(s) || s->known.is_new))
-		return MISFIT_NONE;
-	return misfit_foresee(form_life(s), s->member, action_kind(k));
+	struct warnings w = find_warnings(s, k);
+	if (!s->known.is_loose && k->id != ACTION_NOT_COMING && k->id != ACTION_EDITED
+	    && !is_for_spare_disk(s, k) && (form_life(s) || s->known.is_new))
+		warnings_foresee(&w, form_life(s), s->member, action_kind(k));
+	return w;
 }
 
 struct action_advice action_check(const struct form *device, enum action_id id)
@@ -378,10 +380,9 @@ struct action_advice action_check(const struct form *device, enum action_id id)
 	struct action_advice advice = { .is_offered = is_offered(device, k)
 						      || is_for_spare_disk(device, k),
 					.severity = find_objection(device, k, &reason),
-					.warnings = find_warnings(device, k) };
-	const enum misfit misfit = foresee_misfit(device, k);
-	warnings_add_misfit(&advice.warnings, misfit);
-	if (misfit && advice.severity != ADVICE_WARNING) {
+					.warnings = foresee(device, k) };
+	if (warnings_first(&advice.warnings) != WARNING_COUNT
+	    && advice.severity != ADVICE_WARNING) {
 		advice.severity = ADVICE_WARNING;
 		buffer_reset(&reason);
 		warnings_describe(&advice.warnings, &reason);

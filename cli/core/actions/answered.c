@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "cli/core/actions/internal.h"
-#include "cli/core/output/clock.h"
 #include "proto/base/array.h"
 
 int answered_add(struct answered_events *all, struct answered_event one, const struct fields *event,
@@ -53,64 +52,48 @@ static int statement_from_form(struct statement *s, const struct answered_event 
 	return add_private(s, e->answers, ANSWER_RESERVED_FOR, k->id == ACTION_RESERVED, f);
 }
 
-struct adding {
-	struct batch *batch;
-	struct defaults defaults;
-	unsigned line;
-};
-
-static int add_event(void *adding, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
-		     struct fault *f)
+static int plan_and_add(struct selection *a, const struct statement *s, bool is_preview,
+			struct fault *f)
 {
-	struct adding *to = adding;
-	memcpy(to->defaults.id, id, EVENT_ID_SIZE);
-	const int rc = batch_add(to->batch, event, &to->defaults, to->line, f);
-	to->defaults
-		.now_ms++; /* The time of recording preserves the order of events with one date. */
-	return rc;
-}
-
-static int plan_and_apply(struct selection *a, const struct statement *s,
-			  const struct action_sink *sink, struct fault *f)
-{
-	struct action_request q = { .statement = s, .batch = sink->batch };
+	struct action_request q = { .statement = s, .batch = a->context.batch };
 	struct action_plan p;
 	memcpy(q.id, action_now().id, sizeof q.id);
 	int rc = action_plan(a, &q, &p, f);
-	if (rc == 0 && sink->add)
-		rc = action_apply(&p, sink, f);
+	if (rc == 0 && !is_preview)
+		rc = action_add(&p, q.batch, f);
 	action_plan_clear(&p);
 	return rc;
 }
 
 /* A plan writes its event into the form, so it gets a copy that borrows all else. */
-static int apply_to_form(const struct form *device, const struct statement *s,
-			 const struct action_sink *sink, struct fault *f)
+static int add_of_form(const struct form *device, const struct statement *s, struct batch *b,
+		       bool is_preview, struct fault *f)
 {
 	struct form copy = *device;
 	struct selection a;
 	copy.event = copy.given = (struct fields){ 0 };
-	selection_begin_stated(&a, sink->batch);
+	selection_begin_stated(&a, b);
 	a.device = &copy;
 	a.count = 1;
-	const int rc = plan_and_apply(&a, s, sink, f);
+	const int rc = plan_and_add(&a, s, is_preview, f);
 	fields_clear(&copy.event);
 	fields_clear(&copy.given);
 	buffer_clear(&a.notes);
 	return rc;
 }
 
-static int apply_one(const struct answered_event *e, bool knows_old_disk,
-		     const struct action_sink *sink, struct fault *f)
+static int add_one(const struct answered_events *all, const struct answered_event *e,
+		   struct batch *b, bool is_preview, struct fault *f)
 {
 	struct selection a = { 0 };
 	struct statement s;
 	int rc = statement_from_form(&s, e, f);
-	s.knows_old_disk = knows_old_disk;
+	s.commune = all->commune;
+	s.knows_old_disk = all->is_one_action;
 	if (rc == 0 && e->device)
-		rc = apply_to_form(e->device, &s, sink, f);
-	else if (rc == 0 && (rc = action_select_stated(&a, &s, sink->batch, f)) == 0)
-		rc = plan_and_apply(&a, &s, sink, f);
+		rc = add_of_form(e->device, &s, b, is_preview, f);
+	else if (rc == 0 && (rc = action_select_stated(&a, &s, b, f)) == 0)
+		rc = plan_and_add(&a, &s, is_preview, f);
 	action_clear(&a);
 	statement_clear(&s);
 	return rc;
@@ -119,15 +102,18 @@ static int apply_one(const struct answered_event *e, bool knows_old_disk,
 int answered_apply(const struct answered_events *all, struct batch *b, bool is_preview,
 		   struct fault *f)
 {
-	struct adding to = { b, .defaults = { all->commune, .now_ms = clock_now_ms() } };
-	struct action_sink sink = { b, is_preview ? NULL : add_event, .context = &to };
 	int rc = 0;
+	for (unsigned i = 0; i < all->count; i++)
+		batch_expect_fields(b, &all->at[i].event);
 	for (unsigned i = 0; rc == 0 && i < all->count; i++) {
-		to.line = all->is_one_action ? 0 : i + 1;
-		sink.continues = all->is_one_action && i > 0;
-		sink.may_wait = i + 1 < all->count;
-		rc = apply_one(&all->at[i], all->is_one_action, &sink, f);
+		b->line = all->is_one_action ? 0 : i + 1;
+		b->annex.continues = all->is_one_action && i > 0;
+		rc = add_one(all, &all->at[i], b, is_preview, f);
 	}
+	b->line = 0;
+	if (rc == 0)
+		rc = batch_send(b, f);
 	batch_truncate(b, 0);
+	batch_forget(b);
 	return rc;
 }

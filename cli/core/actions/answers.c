@@ -44,23 +44,6 @@ int answers_refuse(struct selection *a, struct fault *f)
 			 "invalid");
 }
 
-static bool has_foreign_number(struct selection *a, struct form *s, const struct fields *answers)
-{
-	static const char *const disk_field[] = { "medium.serial", ANSWER_OLD_DISK, "scanned" };
-	const char *home = a->context.home;
-	for (size_t i = 0; i < sizeof disk_field / sizeof *disk_field; i++) {
-		const char *disk = form_own_answer(s, answers, disk_field[i]);
-		const bool is_choice = form_disk_called(&s->known, disk)
-				       || form_is_disk_word(s, DISK_ASK_OUT, disk);
-		if (!is_choice
-		    && action_has_foreign_number(home, s, answers, disk, NULL, &a->notes))
-			return true;
-	}
-	return a->count == 1
-	       && action_has_foreign_number(home, s, answers, NULL,
-					    fields_value(answers, "asset_tag"), &a->notes);
-}
-
 /* Gives the facts that the form of reception asks for. */
 static int give_facts(struct form *s, const struct fields *answers, struct fault *f)
 {
@@ -78,7 +61,6 @@ static int fill_from_form(struct selection *a, struct form *s, const struct acti
 			  struct fault *f)
 {
 	const char *commune = fields_value(q->answers, "commune");
-	const char *sure = fields_value(q->answers, ANSWER_SURE);
 	struct form_now now = action_now();
 	struct fields answers = { 0 };
 	action_event_id(s, q->id, 0, now.id);
@@ -89,12 +71,10 @@ static int fill_from_form(struct selection *a, struct form *s, const struct acti
 		return -1;
 	bool is_good = action_choose(a, s, q->action)
 		       && answers_for(a, s, q->action, q->answers, &answers);
-	snprintf(s->doubted, sizeof s->doubted, "%s", sure ? sure : "");
 	const char *lot = fields_value(&answers, "lot");
 	if (*s->known.place.lot && !(lot && *lot)) /* The default is the announced lot. */
 		is_good &= fields_set(&s->given, "lot", s->known.place.lot, f) == 0;
-	is_good = is_good && !has_foreign_number(a, s, &answers)
-		  && share_fill(s, &answers, &now, &a->errors) == 0
+	is_good = is_good && share_fill(s, &answers, &now, &a->errors) == 0
 		  && action_set_recipient(&s->event, fields_value(q->answers, ANSWER_PERSON));
 	fields_clear(&answers);
 	return is_good ? 0 : answers_refuse(a, f);

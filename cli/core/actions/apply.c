@@ -1,9 +1,10 @@
-/* Validates and records the plan of a statement. */
+/* Validates the plan of a statement, and adds it to a batch. */
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/core/actions/internal.h"
 #include "cli/core/inventory/inventory.h"
+#include "cli/core/output/clock.h"
 
 /* --- validating --- */
 
@@ -30,10 +31,10 @@ const char *action_find_disk_question(const struct action_plan *p, unsigned devi
 	return NULL;
 }
 
+/* What people mistype is refused here. The batch refuses the rest when it builds the event. */
 static int validate_event(const struct fields *event, struct batch *b, struct fault *f)
 {
 	const struct kind *k = kind_by_name(fields_value(event, "kind"));
-	struct fields copy = { 0 };
 	if (k->tag == TRAC__EVENT__BODY_TESTED && !fields_value(event, "results")
 	    && !fields_value(event, "results.function") && !fields_value(event, "grid"))
 		return fault_set(
@@ -41,14 +42,8 @@ static int validate_event(const struct fields *event, struct batch *b, struct fa
 			"%1s is missing: list the functions that do not work, or write 0 if "
 			"everything works",
 			STATED_FAILED);
-	int rc = fields_copy(&copy, event, f);
-	fields_drop(&copy, "attachment"); /* It is checked when its file is read. */
-	if (rc == 0)
-		rc = fields_check_typed(&copy, NULL, f);
-	if (rc == 0)
-		rc = recording_validate(b, &copy, f);
-	fields_clear(&copy);
-	return rc < 0 ? -1 : known_check_serials(&b->client, event, f);
+	return fields_check_typed(event, NULL, f) < 0 ? -1
+						      : known_check_serials(&b->client, event, f);
 }
 
 int action_validate(const struct action_plan *p, unsigned device, struct batch *b, struct fault *f)
@@ -64,7 +59,7 @@ int action_validate(const struct action_plan *p, unsigned device, struct batch *
 	return note && *note ? remark_check(note, f) : 0;
 }
 
-/* --- recording --- */
+/* --- adding --- */
 
 /* A description and a grade follow an arrival, and precede any other event. */
 bool action_event_at(const struct action_plan *p, uint64_t position, unsigned *device,
@@ -100,101 +95,68 @@ static void read_private_data(const struct action_plan *p, unsigned device,
 	snprintf(out->note.text, sizeof out->note.text, "%s", note);
 }
 
-bool action_is_compound(const struct action_plan *p)
+static int add_event(const struct statement *s, struct batch *b, const struct fields *event,
+		     const uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
-	const struct device_plan *first = p->device;
-	return (p->count > 1 && !p->selection->lot) || first->removal.count
-	       || first->description.count || first->grade.count;
+	struct defaults d = defaults_with_id(id);
+	if (b->listener.add)
+		return b->listener.add(b->listener.ctx, event, id, f);
+	if (!s->is_complete)
+		return batch_add_typed(b, event, d, 0, f);
+	/* The ids of a form are not the user's, and its events keep their order within one date. */
+	const int64_t last_ms = b->count ? batch_event(b, b->count - 1)->recorded_ms : 0;
+	d.commune = s->commune;
+	d.now_ms = clock_now_ms() > last_ms ? clock_now_ms() : last_ms + 1;
+	return batch_add(b, event, &d, 0, f);
 }
 
-static int add_events(const struct action_plan *p, const struct action_sink *sink, struct fault *f)
+int action_add(const struct action_plan *p, struct batch *b, struct fault *f)
 {
 	const struct statement *s = p->statement;
+	const bool continues = b->annex.continues;
 	struct private_data data;
 	uint8_t id[EVENT_ID_SIZE];
 	enum planned_event which;
-	unsigned device;
+	unsigned device, last = 0, earlier = b->count;
 	int rc = 0;
 	for (unsigned i = 0; rc == 0 && action_event_at(p, i, &device, &which); i++) {
+		/* A lot may exceed a batch, so each of its devices is an action. */
+		const bool begins = p->selection->lot && device != last;
+		if (begins && batch_reserve(b, PLANNED_COUNT, f) < 0)
+			return -1;
+		last = device;
+		earlier = earlier < b->count ? earlier : b->count;
 		plan_event_id(&p->device[device], which, id);
 		read_private_data(p, device, &data);
-		sink->batch->annex = (struct event_annex){
-			.continues = i ? action_is_compound(p) : sink->continues,
+		b->annex = (struct event_annex){
+			.continues = i ? !begins : continues,
 			.knows_old_disk = s->knows_old_disk || p->device->removal.count
 					  || fields_value(&s->event, ANSWER_OLD_DISK),
+			.confirmed = s->confirmed,
 			.private_data = which == PLANNED_MAIN ? &data : NULL,
 		};
-		rc = sink->add(sink->context, action_planned_event(p, device, which), id, f);
+		rc = add_event(s, b, action_planned_event(p, device, which), id, f);
 	}
-	sink->batch->annex = (struct event_annex){ 0 };
+	b->annex = (struct event_annex){ 0 };
+	if (rc < 0 && b->count > earlier)
+		batch_truncate(b, earlier);
 	return rc;
 }
 
-int action_apply(const struct action_plan *p, const struct action_sink *sink, struct fault *f)
-{
-	struct batch *b = sink->batch;
-	if (!sink->continues && batch_reserve(b, p->count * PLANNED_COUNT, f) < 0)
-		return -1;
-	const unsigned earlier = b->count;
-	if (add_events(p, sink, f) == 0)
-		return sink->may_wait ? 0 : batch_send(b, f);
-	if (b->count > earlier)
-		batch_truncate(b, earlier);
-	return -1;
-}
-
-int action_record_fields(const struct fields *fields, const uint8_t id[EVENT_ID_SIZE],
-			 const struct action_sink *sink, struct fault *f)
+int action_add_fields(struct batch *b, const struct fields *fields, const uint8_t id[EVENT_ID_SIZE],
+		      struct fault *f)
 {
 	struct statement s = { 0 };
 	struct selection a = { 0 };
 	struct action_plan p = { 0 };
-	struct action_request q = { .statement = &s,
-				    .batch = sink->batch,
-				    .is_id_final = sink->is_id_final };
-	int rc = 0;
+	struct action_request q = { .statement = &s, .batch = b, .is_id_final = true };
 	memcpy(q.id, id, sizeof q.id);
-	if (statement_read_fields(&s, fields, f) < 0 || action_select_stated(&a, &s, q.batch, f) < 0
-	    || action_plan(&a, &q, &p, f) < 0 || action_validate(&p, 0, q.batch, f) < 0)
-		rc = -1;
-	else if (sink->add)
-		rc = action_apply(&p, sink, f);
+	const bool is_added = statement_read_fields(&s, fields, f) == 0
+			      && action_select_stated(&a, &s, b, f) == 0
+			      && action_plan(&a, &q, &p, f) == 0
+			      && action_validate(&p, 0, b, f) == 0 && action_add(&p, b, f) == 0;
 	action_plan_clear(&p);
 	action_clear(&a);
 	statement_clear(&s);
-	return rc;
-}
-
-/* --- the objects of programs --- */
-
-struct object {
-	struct recording *recording;
-	unsigned line;
-};
-
-static int add_of_object(void *object, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
-			 struct fault *f)
-{
-	const struct object *o = object;
-	return recording_add(o->recording, event, id, o->line, f);
-}
-
-int action_add_object(struct recording *r, const struct fields *fields,
-		      const uint8_t id[EVENT_ID_SIZE], unsigned line, struct fault *f)
-{
-	const struct action_sink sink = { &r->batch, add_of_object, &(struct object){ r, line },
-					  .may_wait = true };
-	const int is_literal = recording_add_complete(r, fields, id, line, f);
-	if (is_literal)
-		return is_literal < 0 ? -1 : 0;
-	if (batch_reserve(&r->batch, PLANNED_COUNT, f) < 0)
-		return -1;
-	if (action_record_fields(fields, id, &sink, f) == 0)
-		return 0;
-	if (r->batch.result.stopped_at) /* The error is about an event that has waited. */
-		return -1;
-	fault_unprefix(f, "line %u");
-	if (line)
-		fault_prefix(f, "line %u", line);
-	return -1;
+	return is_added ? 0 : -1;
 }

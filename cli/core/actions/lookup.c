@@ -1,4 +1,4 @@
-/* Looks up one typed number: what is known of its device, and whether it belongs to another. */
+/* Looks up one typed number: what is known of its device. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -178,18 +178,17 @@ int lookup_device(const struct action_context *context, const char *typed, struc
 		  struct fault *f)
 {
 	const char *home = context->home;
-	struct query k;
+	struct query k = { 0 };
 	struct client c;
 	struct fault ignored;
 	*known = (struct form_known){ 0 };
-	int rc = query_ask(&k, home, typed, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
-	if (rc < 0 && query_awaits_admission(&k, f)) {
+	int rc = context->batch ? batch_look(context->batch, typed, &k.view, f)
+				: query_ask(&k, home, typed, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, f);
+	if (rc < 0 ? !context->batch && query_awaits_admission(&k, f) : !k.view.bundle.message) {
 		query_clear(&k);
 		*f = (struct fault){ 0 };
 		return 0;
 	}
-	if (rc == 0 && context->batch)
-		rc = batch_extend_view(context->batch, typed, &k.view, f);
 	if (rc == 0 && context->maker)
 		select_maker(&k.view.lives, typed, context->maker);
 	if (rc == 0)
@@ -200,7 +199,8 @@ int lookup_device(const struct action_context *context, const char *typed, struc
 	}
 	query_clear(&k);
 	const bool is_new = rc == 0 && !known->candidates && !known->is_part;
-	if (is_new && client_open(&c, home, &ignored) == 0) {
+	/* Only a dialogue shows this hint. */
+	if (is_new && !context->batch && client_open(&c, home, &ignored) == 0) {
 		device_alike(&c, typed, known->alike);
 		client_close(&c);
 	}
@@ -242,8 +242,6 @@ void action_find_containing(const char *home, const char *typed, struct form_kno
 	buffer_clear(&text);
 }
 
-/* --- numbers that belong to another item --- */
-
 bool action_names_device(const char *home, const char *value)
 {
 	struct client c;
@@ -253,86 +251,4 @@ bool action_names_device(const char *home, const char *value)
 	const bool named = value_names_device(&c, value);
 	client_close(&c);
 	return named;
-}
-
-/* Returns true if the number is recorded for a device, or for a disk in another device. */
-static bool is_no_disk(const char *home, struct form *s, const char *disk, struct buffer *out)
-{
-	char other[TEXT_MAX + 1] = "";
-	struct query k;
-	struct fault ignored;
-	if (!*disk || strlen(disk) > TEXT_MAX)
-		return false;
-	if (action_names_device(home, disk)) {
-		write_format(out, _("%s is the serial of a device, not of its disk.\n"),
-			     safe(disk));
-		return true;
-	}
-	/* Disks are moved between devices, so a number that is entered twice is accepted. */
-	if (!strcmp(s->doubted, disk))
-		return false;
-	if (query_ask(&k, home, disk, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, &ignored) == 0) {
-		const struct part_life *p = parts_find(&k.view.parts, disk);
-		const struct stay *last = p && p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
-		const struct life *l = last && !last->to && last->device >= 0
-					       ? &k.view.lives.life[last->device]
-					       : NULL;
-		const int at = l && !life_is_meant(l, s->typed) ? life_ident(l) : -1;
-		if (at >= 0)
-			snprintf(other, sizeof other, "%s", l->ident[at].value);
-	}
-	query_clear(&k);
-	if (!*other)
-		return false;
-	snprintf(s->doubted, sizeof s->doubted, "%s", disk);
-	write_format(out,
-		     _("Disk %s is recorded in another device, %s. Check the disk's serial "
-		       "number. If the disk was moved to this device, enter the number again "
-		       "to confirm.\n"),
-		     safe(disk), safe(other));
-	return true;
-}
-
-/* Returns true if another device with this inventory number has arrived. `donor` may be NULL. */
-static bool is_taken(const char *home, const struct form *s, const char *donor, const char *tag,
-		     struct buffer *out)
-{
-	char value[TEXT_MAX + 1];
-	Trac__Identifier i = TRAC__IDENTIFIER__INIT;
-	struct ident wanted;
-	struct query k;
-	struct fault ignored;
-	bool has = false;
-	if (!*tag || strlen(tag) > TEXT_MAX)
-		return false;
-	i.has_kind = true;
-	i.kind = TRAC__IDENTIFIER_KIND__ASSET_TAG;
-	i.value = (char *)tag;
-	i.scope = (char *)(donor ? donor : "");
-	ident_normalise(&i, &wanted);
-	ident_query(tag, value);
-	const int rc = query_ask(&k, home, value, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, &ignored);
-	for (unsigned at = 0; rc == 0 && at < k.view.lives.count; at++) {
-		const struct life *l = &k.view.lives.life[at];
-		const bool is_other = l->state != STATE_ANNOUNCED && !life_is_void(l)
-				      && !life_is_meant(l, s->typed);
-		for (unsigned n = 0; is_other && n < l->ident_count; n++)
-			has |= ident_same(&l->ident[n], &wanted);
-	}
-	query_clear(&k);
-	if (has)
-		write_format(out,
-			     _("The number %s already belongs to another device. Check the "
-			       "sticker.\n"),
-			     safe(tag));
-	return has;
-}
-
-bool action_has_foreign_number(const char *home, struct form *s, const struct fields *answers,
-			       const char *disk, const char *tag, struct buffer *out)
-{
-	const char *donor = fields_value(&s->event, "donor");
-	if (disk && is_no_disk(home, s, disk, out))
-		return true;
-	return tag && is_taken(home, s, donor ? donor : fields_value(answers, "donor"), tag, out);
 }

@@ -44,13 +44,13 @@ static int find_ids(struct action_plan *p, const struct action_request *q, struc
 		return find_lot_ids(p, q->batch, f);
 	memcpy(first, q->id, EVENT_ID_SIZE);
 	if (!q->is_id_final)
-		household_id(event, first);
+		household_id(p->statement->kind, first);
 	if (fields_value(event, "id")
 	    && given_id_read(q->batch, fields_value(event, "id"), first, f) < 0)
 		return -1;
 	for (unsigned i = 1; i < p->count; i++) {
 		action_event_id(&p->selection->device[i], first, 0, p->device[i].id);
-		household_id(event, p->device[i].id);
+		household_id(p->statement->kind, p->device[i].id);
 	}
 	return 0;
 }

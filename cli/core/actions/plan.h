@@ -1,10 +1,10 @@
 /*
  * A form, the dialogue, a command, a stream, a list and the API all produce statements.
- * action_plan() completes a statement, and action_apply() records the plan. The private data of an
- * event travel with it, and tracd records an action whole or not at all.
+ * action_plan() completes a statement, and action_add() adds the plan to a batch. The private data
+ * of an event travel with it, and tracd records an action whole or not at all.
  *
  * A kind of event with all its fields, and without a plain device, is literal: it is recorded with
- * exactly those fields.
+ * exactly those fields, if the rules let it pass.
  */
 #ifndef TRAC_ACTIONS_PLAN_H
 #define TRAC_ACTIONS_PLAN_H
@@ -83,30 +83,26 @@ const char *action_find_disk_prompt(const struct action_plan *p, unsigned device
 /* Checks the events of one device. */
 int action_validate(const struct action_plan *p, unsigned device, struct batch *b, struct fault *f);
 
-/* The way in which an entrance adds one event to its batch. */
-struct action_sink {
-	struct batch *batch;
-	int (*add)(void *context, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
-		   struct fault *f);
-	void *context;
-	bool is_id_final; /* The id is derived from a row, so household_id() must not change it. */
-	bool may_wait;    /* More actions follow, and the caller sends the batch after the last. */
-	bool continues;   /* The statement and the one before it are one action. */
-};
 /* Finds an event by its position in the order of recording. Returns false after the last. */
 bool action_event_at(const struct action_plan *p, uint64_t position, unsigned *device,
 		     enum planned_event *which);
-/* Returns true if the plan has several events, of which all or none must be recorded. */
-bool action_is_compound(const struct action_plan *p);
-/* Records the valid plan of a statement, with its placements and its note. */
-int action_apply(const struct action_plan *p, const struct action_sink *sink, struct fault *f);
-/* Reads, plans, validates and records the fields of a JSON object or of a row. Without sink->add,
- * it only validates them. */
-int action_record_fields(const struct fields *fields, const uint8_t id[EVENT_ID_SIZE],
-			 const struct action_sink *sink, struct fault *f);
-/* The same for programs. The events wait in the batch, and a literal one needs no lookup. */
-int action_add_object(struct recording *r, const struct fields *fields,
-		      const uint8_t id[EVENT_ID_SIZE], unsigned line, struct fault *f);
+/* Adds the events of a plan to the batch, with its placements and its note. */
+int action_add(const struct action_plan *p, struct batch *b, struct fault *f);
+/* Reads, plans and adds the fields of a JSON object or of a row, with the final id of its event. */
+int action_add_fields(struct batch *b, const struct fields *fields, const uint8_t id[EVENT_ID_SIZE],
+		      struct fault *f);
+
+/* --- the lists of programs --- */
+
+struct listed_action {
+	struct fields fields;
+	uint8_t id[EVENT_ID_SIZE]; /* unless the fields have one */
+	unsigned line;             /* its position in the input, from 1 */
+};
+
+/* Records a list. The listener's `refused` also gets the actions that are invalid. */
+int actions_record(struct batch *b, const struct listed_action *list, unsigned count,
+		   struct fault *f);
 
 /* --- forms and the dialogue --- */
 
@@ -131,7 +127,7 @@ struct answered_events {
 /* Appends a copy of the event, unless it is empty. */
 int answered_add(struct answered_events *all, struct answered_event one, const struct fields *event,
 		 struct fault *f);
-/* Plans each event as a statement, and records them all unless this is a preview. */
+/* Plans each event as a statement, and records them unless this is a preview. */
 int answered_apply(const struct answered_events *all, struct batch *b, bool is_preview,
 		   struct fault *f);
 void answered_clear(struct answered_events *all);

@@ -5,6 +5,7 @@
 
 #include "cli/core/actions/internal.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
 #include "proto/base/hashtable.h"
 
@@ -46,12 +47,12 @@ const struct life_line *action_find_recorded(const struct selection *a, unsigned
 /* Turns the warnings for which the batch was refused into an error of the form. */
 static void ask_confirmation(struct selection *a, const struct batch *b, struct fault *f)
 {
-	char device[TEXT_MAX + 1] = "";
+	const json_t *first = json_array_get(b->result.warnings, 0);
 	struct buffer text;
 	a->unconfirmed = b->result.refused;
-	fault_argument(f, 1, device, sizeof device);
 	buffer_init(&text, FORM_LINE_MAX);
-	write_format(&text, _("Device %s needs your confirmation: "), safe(device));
+	write_format(&text, _("Device %s needs your confirmation: "),
+		     safe(text_in(first, "device")));
 	warnings_describe(&a->unconfirmed, &text);
 	if (fields_add(&a->errors, ANSWER_CONFIRMED, text_end(&text), f) == 0)
 		answers_refuse(a, f);
@@ -97,9 +98,11 @@ int action_record(struct selection *a, const struct action_request *q, struct fa
 		char id[2 * EVENT_ID_SIZE + 1];
 		struct activity_commit commit = action_prepare_commit(a, q, id);
 		struct entered_donor donor = { .key = "" };
-		rc = batch_try(b, a->context.home, f);
-		b->options.is_atomic = true;
-		b->options.confirmed = confirmed ? confirmed : "";
+		uint64_t confirmable;
+		rc = batch_open(b, a->context.home, f);
+		b->options.strictness = REFUSES_RISKS;
+		if (rc == 0)
+			rc = warnings_read_codes(confirmed, &b->options.confirmed, f);
 		activity_commit_begin(&commit, b);
 		if (rc == 0)
 			rc = donor_enter(&donor, a, q, b, f);
@@ -107,7 +110,7 @@ int action_record(struct selection *a, const struct action_request *q, struct fa
 		if (rc == 0)
 			rc = apply_forms(a, q, &filled, b, false, f);
 		donor_settle(&donor, a, b, rc == 0);
-		if (warnings_first(&b->result.refused) != WARNING_COUNT)
+		if (rc < 0 && fault_is_refusal(f, &confirmable) && confirmable)
 			ask_confirmation(a, b, f);
 		activity_commit_end(&commit);
 		batch_close(b);
@@ -128,7 +131,7 @@ int action_preview(struct selection *a, const struct action_request *q, struct b
 	int rc = answers_fill(a, q, &filled, f);
 	if (rc == 0) {
 		struct batch *b = malloc(sizeof *b);
-		rc = batch_try(b, a->context.home, f);
+		rc = batch_open(b, a->context.home, f);
 		if (rc == 0)
 			rc = apply_forms(a, q, &filled, b, true, f);
 		batch_close(b);

@@ -3,6 +3,7 @@
 
 #include "cli/core/actions/internal.h"
 #include "cli/core/output/text.h"
+#include "proto/redaction/name.h"
 
 static const char *answer_of(const struct fields *answers, const char *name)
 {
@@ -66,8 +67,7 @@ int action_propose_request(const struct selection *a, const struct action *k,
 }
 
 /* Replaces `r`, the device's own request, with the one that the user has picked. */
-static int pick(const struct selection *a, const char *code, bool is_repeated, struct request *r,
-		struct fault *f)
+static int pick(const struct selection *a, const char *code, struct request *r, struct fault *f)
 {
 	if (!strcmp(code, r->code))
 		return 0;
@@ -77,40 +77,25 @@ static int pick(const struct selection *a, const char *code, bool is_repeated, s
 	if (a->count > 1)
 		return fault_set(f, FAULT_INPUT,
 				 "a request is for one device. Open the page of that device");
-	if (request_load(a->context.home, code, r, f) < 0) {
-		f->code = f->code == FAULT_ABSENT ? FAULT_INPUT : f->code;
-		return -1;
-	}
-	if (is_repeated || r->last.state == REQUEST_WAITING)
+	if (request_load(a->context.home, code, r, f) == 0)
 		return 0;
-	if (request_has_device(r))
-		return fault_set(f, FAULT_INPUT,
-				 "this request already has the device %s. Choose another request",
-				 r->device);
-	return fault_set(f, FAULT_INPUT, "this request is closed. Choose another request");
+	f->code = f->code == FAULT_ABSENT ? FAULT_INPUT : f->code;
+	return -1;
 }
 
-/* Finds the request that awaits the device. An event that waits in the batch may have promised the
- * device, or another one in its place. */
 static int find_request(const struct selection *a, const struct form *s, struct request *out,
 			struct fault *f)
 {
-	const struct life_input *promise = request_find_promise(form_life(s));
-	struct request_step step;
-	struct request recorded;
-	if (request_find_for_device(a->context.home, form_life(s), &recorded, f) < 0)
-		return -1;
-	*out = recorded;
-	if (!promise || !a->context.batch)
-		return 0;
-	const char *need = promise->index < INDEX_PENDING
-				   ? recorded.code
-				   : request_read_step(promise->event, &step);
-	if (need && *need && batch_find_request(a->context.batch, need, out, f) < 0)
-		return -1;
-	if (!request_is_promised(out, form_life(s)))
-		*out = (struct request){ 0 };
-	return 0;
+	if (a->context.batch)
+		return batch_find_request(a->context.batch, form_life(s), out, f);
+	return request_find_for_device(a->context.home, form_life(s), out, f);
+}
+
+static bool names_other(const struct fields *answers, const struct action *k,
+			const struct request *r)
+{
+	const char *person = answer_of(answers, ANSWER_PERSON), *promised = r->text[REQUEST_PERSON];
+	return k->hands_over && *person && *promised && !name_is_similar(promised, person);
 }
 
 int action_complete_request(const struct selection *a, unsigned device,
@@ -128,7 +113,7 @@ int action_complete_request(const struct selection *a, unsigned device,
 	    && fields_set(out, "mode", "loan", f) < 0)
 		return -1;
 	if (action_propose_mode(a, s, k, out, f) < 0 || find_request(a, s, &r, f) < 0
-	    || (code && pick(a, code, action_find_recorded(a, device, q->id), &r, f) < 0)
+	    || (code && pick(a, code, &r, f) < 0)
 	    || request_check_text("commune", answer_of(out, ANSWER_HOUSEHOLD_COMMUNE), f) < 0)
 		return -1;
 	if (!*r.code)
@@ -137,6 +122,9 @@ int action_complete_request(const struct selection *a, unsigned device,
 				  && word_value(&trac__recipient_type__descriptor,
 						answer_of(out, "recipient_type"))
 					     == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
+	/* A statement that names somebody else meets no request, and the rules question it. */
+	if (!code && q->statement && !is_entrusted && names_other(out, k, &r))
+		return 0;
 	/* The answers for a tray are for its devices that have no request. */
 	if (!code && !is_entrusted && *r.text[REQUEST_PERSON])
 		fields_drop(out, ANSWER_PERSON);

@@ -50,7 +50,7 @@ static int find_alike(struct selection *a, struct fault *f)
 		}
 		if (n < ALIKE_ASKED_MAX && i + 1 < a->count)
 			continue;
-		rc = n ? devices_alike(&c, asked, n, f) : 0;
+		rc = n ? devices_alike(&c, asked, n, false, f) : 0;
 		for (; rc == 0 && n > 0; n--) {
 			if (asked[n - 1].has_others)
 				device_alike(&c, of[n - 1]->typed, of[n - 1]->known.alike);
@@ -75,7 +75,10 @@ void selection_make_forms(struct selection *a, unsigned count)
 			      .member = a->context.member,
 			      .always = &a->always,
 			      .device_count = count };
-	home_commune(a->context.home, blank.commune);
+	if (a->context.batch)
+		memcpy(blank.commune, a->context.batch->commune, sizeof blank.commune);
+	else
+		home_commune(a->context.home, blank.commune);
 	form_start(&blank);
 	a->device = calloc(count + 1, sizeof *a->device);
 	for (a->count = 0; a->count < count; a->count++)

@@ -120,17 +120,15 @@ static bool fits_series(const struct statement *s, const char *word)
 	return strpbrk(word, "0123456789");
 }
 
-/* The shape of a word decides only if nobody is asked about it: in an arrival, which expects a new
- * device, and in a script. */
+/* The rules question an unknown device, except in an arrival or a failed wipe, and after a
+ * confirmation. */
 static int check_new_device(const struct statement *s, const struct form *form, const char *word,
-			    bool is_attended, struct fault *f)
+			    struct fault *f)
 {
 	const bool is_disk = s->kind->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED;
 	const bool arrives = is_disk || s->kind->tag == TRAC__EVENT__BODY_RECEIVED;
-	const bool is_asked = is_attended && !form->known.is_loose
-			      && misfit_foresee(NULL, form->member, s->kind);
 	const bool is_stray = s->devices.count > 1 && !(arrives && fits_series(s, word));
-	if (!is_asked && (is_stray || looks_like_value(word)))
+	if (is_stray || looks_like_value(word))
 		return fault_set(f, FAULT_USAGE,
 				 "\"%s\" is neither a known device nor FIELD=VALUE. If it is a new "
 				 "serial number, record it alone, with serial= before it",
@@ -164,14 +162,15 @@ int action_select_stated(struct selection *a, const struct statement *s, struct 
 	if (!s->action && s->is_complete && !s->description.count && !s->grade.count
 	    && !s->private.count)
 		return 0;
+	for (unsigned i = 0; s->devices.count > 1 && i < s->devices.count; i++)
+		batch_expect(b, s->devices.at[i].value);
 	for (unsigned i = 0; i < a->count; i++) {
 		const struct form *form = &a->device[i];
 		if (open_form(a, s, i, f) < 0 || check_distinct(a, i, f) < 0)
 			return -1;
 		if (!s->devices.count || !form->known.is_new)
 			continue;
-		if (check_new_device(s, form, s->devices.at[i].value, b->options.is_attended, f)
-		    < 0)
+		if (check_new_device(s, form, s->devices.at[i].value, f) < 0)
 			return -1;
 	}
 	return 0;

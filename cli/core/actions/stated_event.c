@@ -298,8 +298,12 @@ static int choose_kind(struct selection *a, struct form *form, const struct acti
 static int add_identifiers(const struct selection *a, const struct form *form,
 			   const struct statement *s, struct fields *event, struct fault *f)
 {
+	if (!a->lot && !s->devices.count)
+		return 0;
 	if (!a->lot)
-		return s->devices.count ? add_all_absent(event, &form->known.ident, f) : 0;
+		return add_all_absent(event, &form->known.ident, f) < 0
+			       ? -1
+			       : form_keep_typed_number(form, event, f);
 	for (unsigned i = 0; i < form->known.ident.count; i++) {
 		const struct field *one = &form->known.ident.at[i];
 		if (!fields_value(&s->event, one->name)
@@ -354,7 +358,7 @@ int stated_fill(struct selection *a, struct form *form, const struct action_requ
 {
 	const bool is_literal = q->statement->is_complete || is_written_in_full(q->statement, form);
 	const bool uses_history = form->is_open && !is_literal;
-	const bool is_strict = q->batch->options.is_strict;
+	const bool is_strict = q->batch->options.strictness == REFUSES_NOTICES;
 	form->kind = q->action ? action_kind(q->action) : q->statement->kind;
 	fields_clear(&form->event);
 	if (uses_history && q->action && choose_kind(a, form, q, stated, f) < 0)

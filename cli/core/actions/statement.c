@@ -47,13 +47,18 @@ bool statement_is_result(const char *name)
 	return !strcmp(synonym_find("field", NULL, name).meaning, "result");
 }
 
+static bool is_confirmation(const char *name)
+{
+	return !strcmp(name, FIELD_CONFIRM) || !strcmp(name, "confirmer");
+}
+
 bool statement_is_field(const char *name)
 {
 	char field[FIELD_NAME_SIZE], ignored[FIELD_NAME_SIZE];
 	if (strlen(name) >= sizeof field)
 		return false;
-	if (*synonym_find("field", NULL, name).meaning || word_is(name, STATED_DISK)
-	    || word_is(name, ANSWER_OLD_DISK))
+	if (is_confirmation(name) || *synonym_find("field", NULL, name).meaning
+	    || word_is(name, STATED_DISK) || word_is(name, ANSWER_OLD_DISK))
 		return true;
 	if (field_typed(NULL, name, field, &(struct fault){ 0 }) < 0)
 		return true; /* The name fits two fields. */
@@ -135,6 +140,8 @@ int statement_add(struct statement *s, const char *typed, const char *value, str
 	if (strlen(typed) >= sizeof name)
 		return fault_set(f, FAULT_USAGE, "unknown field \"%s\": the name is too long",
 				 quote_text(typed).text);
+	if (is_confirmation(typed))
+		return warnings_read_codes(value, &s->confirmed, f);
 	/* keyboard=failed means failed=keyboard. */
 	if (is_tested_function(s, typed) && says_failed(value))
 		return fields_add(&s->event, STATED_FAILED, typed, f);

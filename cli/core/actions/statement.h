@@ -26,6 +26,8 @@ struct statement {
 	struct fields event;              /* begins with the kind */
 	struct fields description, grade; /* the fields that need an event of their own */
 	struct fields private;            /* the note, the shelf and the due date */
+	const char *commune;              /* the default of a complete event; borrowed */
+	uint64_t confirmed;               /* the warnings of the field FIELD_CONFIRM */
 	bool has_unit_price;
 	bool is_complete;    /* The event has all its details, so the history adds none. */
 	bool knows_old_disk; /* The user has stated which disk came out, or that none did. */

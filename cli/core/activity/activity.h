@@ -214,9 +214,9 @@ struct activity_commit {
 	bool is_hand_over; /* tracd stores the recipient. */
 
 	struct batch *batch;
-	struct buffer events;  /* the ids in the row */
-	size_t earlier_size;   /* the part of these ids that an earlier attempt has stored */
-	struct buffer indexes; /* the indexes of the acknowledged events, as uint64_t */
+	struct buffer events; /* the ids in the row */
+	size_t earlier_size;  /* the part of these ids that an earlier attempt has stored */
+	uint64_t first;       /* the number of events that the batch had acknowledged before */
 	bool is_staged;
 };
 
@@ -230,7 +230,7 @@ void activity_commit_end(struct activity_commit *c);
 void activity_set_worker(const char *name);
 /* Stores an import as pending, with the events that the batch is about to send. An import may be
  * large, so the row has the references of its earlier batches, and the ids of the last one only. */
-void activity_stage_import(struct batch *b, const char *path, bool has_more);
+int activity_stage_import(struct batch *b, const char *path, bool has_more, struct fault *f);
 /* Adds the new events of the batch, if it has any, as one action. `path` is the first file that was
  * read. All answers of one process form one action. A failure is only a notice, because the events
  * are recorded anyway. */

@@ -69,10 +69,9 @@ static int store_batch(const struct batch *b, struct action_row row, const char 
 	return rc;
 }
 
-void activity_stage_import(struct batch *b, const char *path, bool has_more)
+int activity_stage_import(struct batch *b, const char *path, bool has_more, struct fault *f)
 {
 	char first[NUMBER_TEXT];
-	struct fault ignored; /* activity_add_batch() reports an error that lasts */
 	if (!*b->action)
 		make_id(b->action);
 	snprintf(first, sizeof first, "%" PRIu64, b->result.next);
@@ -83,8 +82,7 @@ void activity_stage_import(struct batch *b, const char *path, bool has_more)
 		.events = { batch_id(b, 0), (size_t)b->count * EVENT_ID_SIZE },
 		.is_pending = true,
 	};
-	if (store_batch(b, row, path, has_more, &ignored) < 0)
-		b->listener.stage = NULL;
+	return batch_check_space(b, f) < 0 ? -1 : store_batch(b, row, path, has_more, f);
 }
 
 void activity_add_batch(const struct batch *b, enum action_id action, const char *path,
@@ -94,7 +92,7 @@ void activity_add_batch(const struct batch *b, enum action_id action, const char
 	char why[FAULT_TEXT_MAX];
 	struct fault f;
 	/* If tracd did not answer, the staged row is more complete. */
-	if (*b->action ? b->result.unsure && b->listener.stage : !b->result.runs)
+	if (*b->action ? b->result.unsure : !b->result.runs)
 		return;
 	if (!*answers_id || action != ACTION_ANSWERED)
 		make_id(answers_id);

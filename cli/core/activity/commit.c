@@ -100,22 +100,13 @@ static int stage(void *ctx, struct fault *f)
 	return rc;
 }
 
-static void note_index(void *ctx, const uint8_t id[EVENT_ID_SIZE], uint64_t index, bool is_new)
-{
-	struct activity_commit *c = ctx;
-	(void)id;
-	(void)is_new;
-	write_bytes(&c->indexes, &index, sizeof index);
-}
-
 void activity_commit_begin(struct activity_commit *c, struct batch *b)
 {
 	c->batch = b;
 	buffer_init(&c->events, ACTIVITY_BYTES_MAX);
-	buffer_init(&c->indexes, ACTIVITY_BYTES_MAX);
-	b->listener.check = stage;
-	b->listener.acknowledged = note_index;
-	b->listener.ctx = c;
+	c->first = b->result.acknowledged;
+	b->listener.stage = stage;
+	b->listener.owner = c;
 	b->result.unsure = false;
 }
 
@@ -126,11 +117,15 @@ void activity_commit_end(struct activity_commit *c)
 	fields_clear(&c->entry.answers);
 	if (!b)
 		return;
-	const size_t acknowledged = c->indexes.used / sizeof(uint64_t);
+	const struct acknowledgement *one;
+	struct buffer indexes = { .max = ACTIVITY_BYTES_MAX };
+	for (uint64_t i = c->first; (one = batch_acknowledgement(b, i)); i++)
+		write_bytes(&indexes, &one->index, sizeof one->index);
+	const size_t acknowledged = indexes.used / sizeof(uint64_t);
 	const bool is_complete = acknowledged == c->events.used / EVENT_ID_SIZE;
 	const bool is_refused = acknowledged == 0 && !b->result.unsure;
 	buffer_init(&entries, ACTIVITY_BYTES_MAX);
-	write_entries(b, &c->indexes, &entries);
+	write_entries(b, &indexes, &entries);
 	struct action_row row = { .id = c->entry.id, .entries = text_end(&entries) };
 	row.events = (struct span){ c->events.data, c->events.used };
 	/* After a repeat, only tracd knows what the earlier attempt has recorded. */
@@ -138,9 +133,8 @@ void activity_commit_end(struct activity_commit *c)
 		settle_row(b->client.home, &row);
 	buffer_clear(&entries);
 	buffer_clear(&c->events);
-	buffer_clear(&c->indexes);
-	b->listener.check = NULL;
-	b->listener.acknowledged = NULL;
+	buffer_clear(&indexes);
+	b->listener.stage = NULL;
 }
 
 /* --- recovery --- */
@@ -171,7 +165,7 @@ int commit_recover(const char *home, const struct activity_entry *e, struct buff
 	if (!b)
 		return fault_set(f, FAULT_IO, "no memory");
 	buffer_init(&indexes, ACTIVITY_BYTES_MAX);
-	int rc = batch_try(b, home, f);
+	int rc = batch_open(b, home, f);
 	for (size_t at = 0; rc == 0 && at < e->event_ids.size; at += step) {
 		const size_t left = e->event_ids.size - at;
 		const struct span part = { e->event_ids.data + at, left < step ? left : step };

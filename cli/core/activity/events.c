@@ -35,7 +35,7 @@ static int visit_copy(struct event_visitor to, const uint8_t id[EVENT_ID_SIZE], 
 	if (!b)
 		return fault_set(f, FAULT_IO, "no memory");
 	hex_write(text, id, EVENT_ID_SIZE);
-	const int found = batch_try(b, to.home, f) < 0 ? -1 : given_id_find(b, text, reference, f);
+	const int found = batch_open(b, to.home, f) < 0 ? -1 : given_id_find(b, text, reference, f);
 	batch_close(b);
 	free(b);
 	to.depth++;

@@ -111,6 +111,8 @@ void client_log_removals(const char *home);
 /* From now on, a lookup of a device that this node does not know waits some seconds for hubs that
  * are slow to respond. Without this call it gives up early, because recording must not wait. */
 void client_await_hubs(void);
+/* While this is set, lookups and searches ask no hub, because other writers are waiting. */
+void client_avoid_hubs(bool avoids);
 /* Sends a lookup for query_fetch(). Returns the reply, which may be a refusal, or NULL. `bundle`
  * receives the packed bundle, which is not verified. It may lack the entries of a member log with
  * that root, which may be NULL. */

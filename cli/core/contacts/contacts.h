@@ -32,7 +32,6 @@ struct people {
 	struct people_cache *cache; /* owned; the connection, and the entries that were read */
 	unsigned count, room;
 	struct people_row *at; /* owned; the result of people_list() or people_search() */
-	bool reports_new;      /* The observer is told the code of each new name. */
 };
 
 /* The database is opened on first use. Call people_close() in any case. */
@@ -59,6 +58,8 @@ int people_search(struct people *p, const char *question, struct fault *f);
 const char *people_code(void *book, const char *name, struct fault *f);
 /* The same, but a role or an organisation gets a code too. */
 const char *people_code_any(struct people *p, const char *name, struct fault *f);
+/* Tells the observer whose code this is. */
+void people_say_new(const struct people *p, const char *code);
 /* Removes an entry that was added for an event which is not recorded after all. */
 int people_discard(struct people *p, const char *code, struct fault *f);
 /* Declares that a text is a role or an organisation. */

@@ -204,8 +204,11 @@ static int check_name(const char *name, struct fault *f)
 			 TEXT_MAX);
 }
 
-static void people_say_new(const struct people_row *one)
+void people_say_new(const struct people *p, const char *code)
 {
+	const struct people_row *one = people_find(p, code);
+	if (!one)
+		return;
 	observer_notice(_("For privacy, other members do not see the name \"%s\": events show the "
 			  "code %s instead. If this is not a person but a role or an "
 			  "organisation, future events can show the name. For that, run: %s\n"),
@@ -243,10 +246,7 @@ static int add_person(struct people *p, const char *name, const struct people_ro
 	if (is_new)
 		rc = draw_code(db, code, f) < 0 || person_insert(db, code, name, f) < 0
 			? -1 : people_get(p, code, out, f);
-	rc = private_end(db, rc, f);
-	if (rc > 0 && is_new && p->reports_new)
-		people_say_new(*out);
-	return rc;
+	return private_end(db, rc, f);
 }
 
 const char *people_code(void *book, const char *name, struct fault *f)

@@ -14,8 +14,6 @@
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 #include "proto/wire/unpack.h"
-#include "store/private/notes.h"
-#include "store/private/photos.h"
 #include "store/private/placements.h"
 #include "store/private/requests.h"
 
@@ -37,8 +35,8 @@ static bool is_replaced(const Trac__Identifier *recorded, const struct amendment
 {
 	struct ident id;
 	ident_normalise(recorded, &id);
-	/* The wrong device's own number would join it to the right one. */
-	if (a->move->only && ident_is(&a->move->life->ident[life_ident(a->move->life)], id.value))
+	/* Any number of the wrong device would join it to the right one. */
+	if (a->move->only)
 		return true;
 	return id.kind == a->number->kind
 	       && (!a->old_imei || !strcmp(id.value, a->old_imei)
@@ -67,10 +65,18 @@ static void set_device(struct copy *c, const struct amendment *a)
 }
 
 /* Removes from the body what would tie the copy to the old number. */
-static void detach_body(struct copy *c)
+static void detach_body(struct copy *c, const struct amendment *a)
 {
 	Trac__Event *e = &c->event;
-	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
+	if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED && a->type) {
+		/* The report has described the machine that wiped the disks of this one. */
+		c->body.identified = (Trac__Identified)TRAC__IDENTIFIED__INIT;
+		c->body.identified.has_device_type = true;
+		c->body.identified.device_type = a->type;
+		c->body.identified.n_medium = e->identified->n_medium;
+		c->body.identified.medium = e->identified->medium;
+		e->identified = &c->body.identified;
+	} else if (e->body_case == TRAC__EVENT__BODY_IDENTIFIED) {
 		c->body.identified = *e->identified;
 		c->body.identified.n_seen = 0;
 		e->identified = &c->body.identified;
@@ -164,7 +170,7 @@ static void make_copy(struct copy *c, const Trac__Event *original, const struct 
 		e->agreement = (char *)a->agreement;
 	if (a->move) {
 		set_device(c, a);
-		detach_body(c);
+		detach_body(c, a);
 	} else if (kind_movement(kind_by_tag(e->body_case)) == MOVEMENT_ARRIVAL) {
 		/* The copy is logged later, but must precede the events that share its time. */
 		e->recorded_ms--;
@@ -269,15 +275,16 @@ static int add_copy(struct copies *all, const Trac__Event *original, const struc
 	}
 	event_id_of_copy(original->id.data, all->edit, c->id);
 	make_copy(c, whole ? whole : original, a);
-	int rc = c->event.time_ms != original->time_ms
-			 ? household_hide_copy(all->batch, &c->event, f)
-			 : 0;
+	int rc = c->event.time_ms != original->time_ms ? household_hide(all->batch, &c->event, f)
+						       : 0;
 	if (rc == 0 && is_real)
 		rc = read_private_data(home, original->id.data, a, &data, f);
 	all->batch->annex.private_data = &data;
+	all->batch->annex.keeps_request = !a->need && !(a->move && a->move->only)
+					  && !(a->changes && fields_value(a->changes, "need"));
 	if (rc == 0)
 		rc = batch_add_event(all->batch, &c->event, f);
-	all->batch->annex.private_data = NULL;
+	all->batch->annex = (struct event_annex){ 0 };
 	unpack_free(whole);
 	return rc;
 }
@@ -295,58 +302,20 @@ int copies_add(struct copies *c, const Trac__Event *original, const struct amend
 	 * device. */
 	memcpy(correction, c->edit, EVENT_ID_SIZE);
 	put_u64(correction, get_u64(correction) ^ ++c->count);
-	write_bytes(&c->corrected, original->id.data, EVENT_ID_SIZE);
-	write_bytes(&c->corrected, correction, EVENT_ID_SIZE);
 	return correction_add(c->batch, correction, original->id.data, is_link ? NULL : copy.id, f);
 }
 
 int correction_set_request(const char *home, const Trac__Event *hand_over, const char *code,
 			   struct fault *f)
 {
-	struct copies copies = { .batch = calloc(1, sizeof *copies.batch) };
-	if (!copies.batch)
-		return fault_set(f, FAULT_IO, "no memory");
-	buffer_init(&copies.corrected, (size_t)2 * EVENT_ID_SIZE);
+	struct copies copies = { .batch = malloc(sizeof *copies.batch) };
+	const struct buffer target = { .data = hand_over->id.data, .used = EVENT_ID_SIZE };
 	random_event_id(hand_over->time_ms, copies.edit);
 	const bool is_done =
-		batch_try(copies.batch, home, f) == 0
+		batch_open(copies.batch, home, f) == 0
 		&& copies_add(&copies, hand_over, &(struct amendment){ .need = code }, f) == 0
-		&& batch_send(copies.batch, f) == 0
-		&& requests_follow_names(home, &copies.corrected, f) == 0;
-	buffer_clear(&copies.corrected);
+		&& batch_send(copies.batch, f) == 0 && requests_follow_names(home, &target, f) == 0;
 	batch_close(copies.batch);
 	free(copies.batch);
 	return is_done ? 0 : -1;
-}
-
-int device_move_notes(const char *home, const char *from, const char *to, struct fault *f)
-{
-	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
-	int rc = db ? private_begin(db, f) : -1;
-	if (rc == 0)
-		rc = private_end(
-			db, notes_move(db, from, to, f) < 0 ? -1 : photos_move(db, from, to, f), f);
-	private_close(db);
-	return rc;
-}
-
-int notes_follow_undo(const char *home, const struct activity_entry *e, bool is_undone,
-		      struct fault *f)
-{
-	const char *pair = fields_value(&e->answers, EDIT_NOTES_MOVED);
-	const char *arrow = pair ? strstr(pair, EDIT_BECOMES) : NULL;
-	struct activity subject = { .home = home };
-	char old[TEXT_MAX + 1];
-	if (arrow) {
-		const char *now = arrow + strlen(EDIT_BECOMES);
-		snprintf(old, sizeof old, "%.*s", (int)(arrow - pair), pair);
-		return device_move_notes(home, is_undone ? now : old, is_undone ? old : now, f);
-	}
-	int rc = e->action == ACTION_UNDO
-			 ? activity_find(&subject, ACTIONS_WITH_ID, e->subject, 1, f)
-			 : 0;
-	if (rc == 0 && subject.count)
-		rc = notes_follow_undo(home, subject.at, !is_undone, f);
-	activity_clear(&subject);
-	return rc;
 }

@@ -20,14 +20,14 @@ struct amendment {
 	const char *need; /* This is the request that a hand-over has met. */
 	/* An arrival was filled in from the first announcement, and belongs to the second. */
 	const Trac__Event *wrong_announcement, *right_announcement;
-	const char *due; /* the due date that the same edit gives to the device, or NULL */
+	Trac__DeviceType type; /* that of the device to which an inventory moves alone */
+	const char *due;       /* the due date that the same edit gives to the device, or NULL */
 };
 
 struct copies {
 	struct batch *batch;
 	uint8_t edit[EVENT_ID_SIZE]; /* This is the id of the device's first event in the edit. */
 	unsigned count;
-	struct buffer corrected; /* the argument for requests_follow_names() */
 };
 
 /* Sets *out to the event with its recipient, or to NULL if the log has all that is known. */
@@ -40,16 +40,8 @@ Trac__Event *copies_preview(struct batch *b, const Trac__Event *e, const struct 
 int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
 	       struct fault *f);
 
-/* Renames the requests of the recipients that recorded corrections have renamed. `pairs` has the id
- * of each target, then that of its correction. */
-int requests_follow_names(const char *home, const struct buffer *pairs, struct fault *f);
-
-/* Moves the notes and photos of one serial number to another. */
-int device_move_notes(const char *home, const char *from, const char *to, struct fault *f);
-
-/* Moves the notes and photos of an edit back if it is undone, or again if it is restored. `e` may
- * be any action. */
-int notes_follow_undo(const char *home, const struct activity_entry *e, bool is_undone,
-		      struct fault *f);
+/* Renames the requests of the recipients that recorded corrections have renamed, given the ids of
+ * their targets. */
+int requests_follow_names(const char *home, const struct buffer *targets, struct fault *f);
 
 #endif

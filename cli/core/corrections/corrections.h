@@ -24,12 +24,13 @@ struct correction_request {
 	 * accepts a range such as lac/12-40, or NULL for the last action. */
 	const char *target;
 	const struct fields
-		*changes;   /* the fields of an edit, with the names that the user typed */
-	bool only_events;   /* The target is never a device. */
-	bool is_current;    /* The reference comes from a fresh lookup, so it is not stale. */
-	bool shows_effects; /* The user sees the effects first, and confirms them. */
-	bool merges;        /* A new serial number may be that of another device. */
-	bool is_dry_run, is_strict;
+		*changes;       /* the fields of an edit, with the names that the user typed */
+	bool only_events;       /* The target is never a device. */
+	bool is_current;        /* The reference comes from a fresh lookup, so it is not stale. */
+	bool shows_effects;     /* The user sees the effects first, and confirms them. */
+	struct consent consent; /* The change FIELD_CONFIRM adds to it. */
+	bool merges;            /* A new serial number may be that of another device. */
+	bool is_dry_run;
 	bool no_names; /* No text is a personal name. Ignored for copies, which have older texts. */
 };
 
@@ -50,6 +51,8 @@ struct correction_result {
 	json_t *effects;           /* as in a batch */
 	json_t *events;   /* [{"reference", "id", "new"}]: the first events that were recorded */
 	json_t *warnings; /* those of an edited event, as in a batch */
+	uint64_t contradictions; /* the warnings that need a confirmation, or have one */
+	bool was_interrupted;    /* An earlier attempt has begun this undo. */
 	unsigned recorded;
 	/* correction_read_event() sets these three. If the event needs the question "which disk?",
 	 * `disks` has its choices as [word, label]. The change STATED_DISK takes such a word. */

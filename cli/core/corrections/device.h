@@ -26,6 +26,15 @@
  * and photos have moved between two numbers. */
 #define EDIT_EVENTS_MOVED "events_moved"
 #define EDIT_NOTES_MOVED "notes_moved"
+/* After a merge, an undo could not tell the notes of the two devices apart. */
+#define EDIT_NOTES_MERGED "notes_merged"
+
+/* What the author of a correction accepts. */
+struct consent {
+	uint64_t confirmed; /* warnings */
+	bool is_asked;      /* A dry run lists its contradictions as effects, instead of failing. */
+	bool is_strict;
+};
 
 /* Each value is written in the format of the event's field. An unknown value is "". */
 struct edit_values {
@@ -42,9 +51,11 @@ struct edit {
 	struct selection other;        /* owned; the lookup of the new number or maker */
 	bool joins;      /* Another device has that number, so the user must confirm. */
 	json_t *effects; /* owned; as in a batch, after edit_try() or edit_record() */
-	/* The caller may set these options of the batch. edit_record() clears `no_names` if it
-	 * copies events, because their other texts may be private. */
-	bool is_strict, no_names;
+	/* The caller may set these two. edit_try() confirms the contradictions that it lists.
+	 * edit_record() clears `no_names` if it copies events, because their other texts may be
+	 * private. */
+	struct consent consent;
+	bool no_names;
 };
 
 /* Returns the year in which a device entered service, or 0. */

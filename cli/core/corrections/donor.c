@@ -102,7 +102,7 @@ static int retype_event(struct retyping *r, const struct life_line *line, struct
 		return 0;
 	json_object_set_new(r->done, id, json_true());
 	/* A copy and its correction must be sent together. */
-	if (r->batch.count + 2 >= BATCH_EVENTS && batch_send(&r->batch, f) < 0)
+	if (batch_reserve(&r->batch, 3, f) < 0)
 		return -1;
 	return copies_add(&r->copies, e, &(struct amendment){ .changes = &r->changes }, f);
 }
@@ -137,7 +137,7 @@ static int retype(const struct correction_request *q, const struct donations *gi
 	if (!r)
 		return fault_set(f, FAULT_IO, "no memory");
 	*r = (struct retyping){ q->by.home, after, .done = json_object(),
-				.copies = { &r->batch, .corrected.max = ACTIVITY_BYTES_MAX } };
+				.copies = { .batch = &r->batch } };
 	random_event_id(clock_now_ms(), r->copies.edit);
 	hex_write(id, r->copies.edit, EVENT_ID_SIZE);
 	struct activity_commit commit = { .entry = { ACTION_EDITED, id, .worker = q->worker,
@@ -145,16 +145,15 @@ static int retype(const struct correction_request *q, const struct donations *gi
 								  .of_type = { gifts->count } } } };
 	const char *type = word_of(&trac__donor_type__descriptor, after->type, false);
 	struct fields *answers = &commit.entry.answers;
-	const bool is_open = batch_try(&r->batch, r->home, f) == 0
+	const bool is_open = batch_open(&r->batch, r->home, f) == 0
 			     && fields_add(answers, EDIT_EVENT_FIELD, "donor_type", f) == 0
 			     && fields_add(&r->changes, "donor_type", type, f) == 0;
 	activity_commit_begin(&commit, &r->batch);
 	int rc = is_open ? retype_devices(r, gifts, f) : -1;
 	activity_commit_end(&commit);
 	if (rc == 0)
-		rc = requests_follow_names(r->home, &r->copies.corrected, f);
+		rc = follow_ups_finish(r->home, f);
 	batch_close(&r->batch);
-	buffer_clear(&r->copies.corrected);
 	fields_clear(&r->changes);
 	json_decref(r->done);
 	free(r);

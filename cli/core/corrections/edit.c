@@ -13,6 +13,7 @@
 #include "cli/core/wording/example.h"
 #include "proto/event/check.h"
 #include "proto/event/fact.h"
+#include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/event/reflect.h"
 #include "proto/ident/fold.h"
@@ -21,6 +22,7 @@
 
 /* The most references that an error lists. */
 #define REFERENCES_LISTED 5
+#define ATTEMPTS_MAX 20
 /* This field confirms that a new name is that of another donor. */
 #define EDIT_OTHER_DONOR "other_donor"
 
@@ -200,7 +202,7 @@ static int record_device_edit(struct edit *e, const struct correction_request *q
 			quote_text(r->current).text);
 	if (e->joins && fields_add(answers, ANSWER_CONFIRMED, edit_new_number(e), f) < 0)
 		return -1;
-	e->is_strict = q->is_strict;
+	e->consent = q->consent;
 	e->no_names = q->no_names;
 	random_event_id(clock_now_ms(), request.id);
 	hex_write(id, request.id, EVENT_ID_SIZE);
@@ -209,6 +211,7 @@ static int record_device_edit(struct edit *e, const struct correction_request *q
 		    : edit_record(e, &request, f) < 0
 			      || result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f) < 0)
 		return -1;
+	r->contradictions = e->consent.confirmed;
 	if (q->no_names && !e->no_names)
 		report_private_texts();
 	describe_old_number(e, r);
@@ -424,11 +427,27 @@ Trac__Event *copies_preview(struct batch *b, const Trac__Event *e, const struct 
 	return NULL;
 }
 
-/* Records the copy and its correction as one action, and writes the id of that. */
+static int add_copies(const struct target *t, struct amendment a, struct copies *copies,
+		      struct fault *f)
+{
+	const Trac__DeviceType type = a.type;
+	if (!a.move || !t->life)
+		return copies_add(copies, t->line->input->event, &a, f);
+	for (const struct life_line *line = t->life->line;
+	     line < t->life->line + t->life->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		a.type = line != t->line && move_cites_report(e) ? type : 0;
+		if (move_includes(a.move, line) && copies_add(copies, e, &a, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* Records the copies and their corrections as one action, and writes the id of that. */
 static int send_copy(struct target *t, const struct amendment *a, struct activity_entry entry,
 		     char id[2 * EVENT_ID_SIZE + 1], struct fault *f)
 {
-	struct copies copies = { .batch = &t->batch, .corrected.max = ACTIVITY_BYTES_MAX };
+	struct copies copies = { .batch = &t->batch };
 	struct activity_commit commit = { .entry = entry };
 	const bool is_real = !t->batch.options.is_dry_run;
 	random_event_id(clock_now_ms(), copies.edit);
@@ -436,13 +455,22 @@ static int send_copy(struct target *t, const struct amendment *a, struct activit
 	commit.entry.id = id;
 	if (is_real)
 		activity_commit_begin(&commit, &t->batch);
-	int rc = copies_add(&copies, t->line->input->event, a, f) < 0 ? -1
-								      : batch_send(&t->batch, f);
+	if (t->life && device_key(t->life))
+		batch_depend_on(&t->batch, device_key(t->life), &t->query.view);
+	const int rc = add_copies(t, *a, &copies, f) < 0 ? -1 : batch_send(&t->batch, f);
 	activity_commit_end(&commit);
-	if (rc == 0 && is_real)
-		rc = requests_follow_names(t->batch.client.home, &copies.corrected, f);
-	buffer_clear(&copies.corrected);
-	return rc;
+	return rc == 0 && is_real ? follow_ups_finish(t->batch.client.home, f) : rc;
+}
+
+/* Names the copy of the event that the user has chosen. */
+static void name_copy(const struct target *t, char out[REFERENCE_MAX])
+{
+	const struct batch *b = &t->batch;
+	const struct acknowledgement *one;
+	for (unsigned i = 0; (one = batch_acknowledgement(b, i)); i++) {
+		if (event_id_is_copy(one->id, t->line->input->event->id.data))
+			member_reference(b->member, b->epoch, one->index, out);
+	}
 }
 
 /* The history names an event by its device, or else by its disk, or else by its reference. */
@@ -471,19 +499,16 @@ static int record_event_edit(struct target *t, const struct correction_request *
 			   json_string_value(
 				   json_object_get(json_array_get(r->changes, i), "field")),
 			   f);
-	t->batch.options = (struct batch_options){ .is_strict = q->is_strict,
-						   .is_dry_run = q->is_dry_run,
-						   .is_atomic = true,
-						   .finds_effects = true };
+	consent_set_options(&t->batch, &q->consent, q->is_dry_run);
 	if (send_copy(t, a, entry, id, f) < 0)
 		return -1;
 	json_array_extend(r->warnings, t->batch.result.warnings);
-	json_array_extend(r->effects, t->batch.result.effects);
+	r->contradictions = consent_list_effects(&t->batch, &q->consent, r->effects);
 	if (q->is_dry_run)
 		return 0;
 	if (q->no_names)
 		report_private_texts();
-	member_reference(t->batch.member, t->batch.epoch, t->batch.result.run->first, r->current);
+	name_copy(t, r->current);
 	return result_list_events(r, q->by.home, ACTIONS_WITH_ID, id, f);
 }
 
@@ -607,8 +632,9 @@ static int move_to(struct target *t, const struct correction_request *q, const s
 				.only = t->line };
 	result_add_change(r, answer_name(name), field_label("device", q->by.french), old,
 			  other->typed);
-	return record_event_edit(t, q, &(struct amendment){ &m, number, .typed = number->value }, r,
-				 f);
+	const struct amendment a = { &m, number, .typed = number->value,
+				     .type = l->type ? l->type : t->life->type };
+	return record_event_edit(t, q, &a, r, f);
 }
 
 static int move_event(struct target *t, const struct correction_request *q,
@@ -720,8 +746,8 @@ static int edit_by_number(const struct target *t, const struct correction_reques
 	return rc;
 }
 
-static int edit_target(const struct correction_request *q, struct correction_result *out,
-		       struct fault *f)
+static int try_edit(const struct correction_request *q, struct correction_result *out,
+		    struct fault *f)
 {
 	struct target t;
 	int rc = target_open(&t, q->by.home, f) < 0 ? -1 : target_find(&t, q, f);
@@ -734,6 +760,19 @@ static int edit_target(const struct correction_request *q, struct correction_res
 	return rc;
 }
 
+/* An edit that another writer has overtaken is planned again. */
+static int edit_target(const struct correction_request *q, struct correction_result *out,
+		       struct fault *f)
+{
+	int rc = try_edit(q, out, f);
+	for (unsigned n = 1; rc < 0 && fault_is(f, batch_overtaken) && n < ATTEMPTS_MAX; n++) {
+		correction_clear(out);
+		result_begin(out);
+		rc = try_edit(q, out, f);
+	}
+	return rc;
+}
+
 /* A name that nobody has yet may be a corrected spelling, which must not empty a receipt. */
 static int check_new_donor(struct correction_request q, struct fault *f)
 {
@@ -742,7 +781,7 @@ static int check_new_donor(struct correction_request q, struct fault *f)
 	struct donor known;
 	if (!name || donor_find(q.by.home, name, &known, f) < 0 || *known.number || *known.code)
 		return 0;
-	q.is_dry_run = true;
+	q.is_dry_run = q.consent.is_asked = true;
 	result_begin(&tried);
 	int rc = edit_target(&q, &tried, f);
 	for (size_t i = 0; rc == 0 && i < json_array_size(tried.effects); i++) {
@@ -773,7 +812,13 @@ int correction_edit(const struct correction_request *q, struct correction_result
 	int rc = other && value_yes(EDIT_OTHER_DONOR, other, &is_confirmed, f) < 0
 			 ? -1
 			 : fields_copy(&changes, q->changes, f);
+	if (rc == 0)
+		rc = warnings_read_codes(fields_value(&changes, FIELD_CONFIRM),
+					 &plain.consent.confirmed, f);
 	fields_drop(&changes, EDIT_OTHER_DONOR);
+	fields_drop(&changes, FIELD_CONFIRM);
+	if (rc == 0 && !q->is_dry_run)
+		rc = follow_ups_finish(q->by.home, f);
 	if (rc == 0 && !changes.count)
 		rc = fault_set(f, FAULT_INPUT, "no value is different yet. Change a field");
 	if (rc == 0 && !is_confirmed)

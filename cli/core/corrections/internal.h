@@ -17,6 +17,19 @@ int amend_read_fields(const Trac__Event *e, struct fields *out, struct fault *f)
 Trac__Event *amend_event(const Trac__Event *e, const struct fields *changes, struct people *book,
 			 bool stores_names, struct fault *f);
 
+/* --- consent.c --- */
+
+void consent_set_options(struct batch *b, const struct consent *c, bool is_dry_run);
+/* Appends the effects of a batch that was sent, and returns its contradictions. */
+uint64_t consent_list_effects(const struct batch *b, const struct consent *c, json_t *effects);
+
+/* --- follow_up.c --- */
+
+/* Lets the private data follow the recorded corrections. Call it before and after each one. */
+int follow_ups_finish(const char *home, struct fault *f);
+/* Lists the corrections that they have not followed yet. Returns 1 if there is one, 0, or -1. */
+int follow_ups_find_last(struct activity *list, struct fault *f);
+
 /* --- device.c --- */
 
 /* Returns 0 for an unknown word. */
@@ -52,6 +65,12 @@ struct ident identity_new(const struct edit *e, const struct form *s);
 int identity_look_up(struct edit *e, struct fault *f);
 /* Refuses a move that is empty, or that would separate the device from its shipment. */
 int identity_check(const struct edit *e, struct fault *f);
+
+/* --- withdraw.c --- */
+
+/* Does the work of correction_withdraw(), except for the last follow_ups_finish(). */
+int withdraw_events(const char *home, const char *worker, const char *what, bool is_dry_run,
+		    json_t *effects, struct fault *f);
 
 /* --- result.c --- */
 

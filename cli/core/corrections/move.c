@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "cli/core/actions/actions.h"
 #include "proto/device/device.h"
+#include "proto/event/id.h"
 #include "proto/event/keys.h"
 
 static bool is_own(const struct move *m, const struct life_line *line)
@@ -69,6 +71,32 @@ bool move_cites_report(const Trac__Event *e)
 		   || e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED);
 }
 
+/* The ids of one action differ only in their middle, and in their last two bits. A program may
+ * number its own ids from 1. */
+static bool has_related_id(const Trac__Event *a, const Trac__Event *b)
+{
+	enum { TAIL = EVENT_ID_SIZE - COPY_ID_TAIL, LAST = EVENT_ID_SIZE - 1 };
+	const uint8_t *left = a->id.data, *right = b->id.data;
+	return a->id.len == EVENT_ID_SIZE && b->id.len == EVENT_ID_SIZE
+	       && !memcmp(left, right, COPY_ID_HEAD) && get_u32(left + TAIL) > UINT8_MAX
+	       && get_u32(left + TAIL) == get_u32(right + TAIL)
+	       && (left[LAST] ^ right[LAST]) < PLANNED_COUNT;
+}
+
+bool move_is_companion(const struct life_line *line, const struct life_line *other)
+{
+	const Trac__Event *a = line->input->event, *b = other->input->event;
+	if (line == other || !line_stands(other)
+	    || strcmp(line->input->author, other->input->author) != 0)
+		return false;
+	if (move_cites_report(a) && move_cites_report(b))
+		return !memcmp(event_cited_report(a)->data, event_cited_report(b)->data, HASH_SIZE);
+	/* A description and a grade are true without the event that they came with. */
+	return a->body_case != TRAC__EVENT__BODY_IDENTIFIED
+	       && a->body_case != TRAC__EVENT__BODY_GRADED && a->body_case != b->body_case
+	       && b->body_case != TRAC__EVENT__BODY_CORRECTED && has_related_id(a, b);
+}
+
 /* An edit or a label has caused such a link. Others say something about the old number itself. */
 static bool is_link_of_stay(const Trac__IdentityLinked *link)
 {
@@ -80,7 +108,8 @@ enum move_choice move_choice_of(const struct move *m, const struct life_line *li
 {
 	const Trac__Event *e = line->input->event;
 	if (m->only)
-		return line == m->only ? MOVE_BY_DEFAULT : MOVE_NEVER;
+		return line == m->only || move_is_companion(m->only, line) ? MOVE_BY_DEFAULT
+									   : MOVE_NEVER;
 	if (!is_own(m, line) || e->body_case == TRAC__EVENT__BODY_CORRECTED
 	    || !kind_by_tag(e->body_case))
 		return MOVE_NEVER;

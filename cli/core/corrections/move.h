@@ -23,13 +23,17 @@ struct move {
 	const struct life_line *first, *end; /* the lines of its stay */
 	/* Another device with this number was already here, so later events may be about either. */
 	bool is_ambiguous;
-	const struct life_line *only; /* If it is set, no other event moves. */
+	const struct life_line *only; /* If it is set, only the action of this event moves. */
 };
 struct move move_begin(const struct life *l, const char *member, const struct fields *answers);
 /* Returns true for the workshop's own arrivals from a donor or from another workshop. */
 bool move_is_arrival(const struct life_line *line, const char *member);
 /* Returns true if a tool has read the number of the device, or has seen its disks. */
 bool move_cites_report(const Trac__Event *e);
+
+/* Returns true if the action of the first event has also recorded the second, which is meaningless
+ * without it. */
+bool move_is_companion(const struct life_line *line, const struct life_line *other);
 
 enum move_choice { MOVE_NEVER, MOVE_ON_REQUEST, MOVE_BY_DEFAULT };
 enum move_choice move_choice_of(const struct move *m, const struct life_line *line);

@@ -165,28 +165,29 @@ static int follow_events(const char *home, const uint8_t *ids, size_t count, str
 }
 
 /* A restore corrects only corrections, so the hand-over is then found through its request. */
-static int list_targets(const char *home, const struct buffer *pairs, struct buffer *out,
+static int list_targets(const char *home, const struct buffer *targets, struct buffer *out,
 			struct fault *f)
 {
 	struct private_db *db = private_open(home, PRIVATE_READ, f);
 	const int has_requests = db ? requests_exist(db, f) : -1;
 	int rc = has_requests;
-	for (size_t at = 0; has_requests > 0 && rc >= 0 && at < pairs->used;
-	     at += (size_t)2 * EVENT_ID_SIZE) {
+	for (size_t at = 0; has_requests > 0 && rc >= 0 && at < targets->used;
+	     at += EVENT_ID_SIZE) {
 		struct request r;
-		rc = requests_of_event(db, pairs->data + at, &r, f);
+		rc = requests_of_event(db, targets->data + at, &r, f);
 		write_bytes(out,
-			    rc > 0 && r.last.state == REQUEST_MET ? r.last.event : pairs->data + at,
+			    rc > 0 && r.last.state == REQUEST_MET ? r.last.event
+								  : targets->data + at,
 			    EVENT_ID_SIZE);
 	}
 	private_close(db);
 	return rc < 0 ? -1 : 0;
 }
 
-int requests_follow_names(const char *home, const struct buffer *pairs, struct fault *f)
+int requests_follow_names(const char *home, const struct buffer *targets, struct fault *f)
 {
 	struct buffer ids = { .max = SIZE_MAX };
-	int rc = list_targets(home, pairs, &ids, f);
+	int rc = list_targets(home, targets, &ids, f);
 	const size_t count = ids.used / EVENT_ID_SIZE;
 	for (size_t done = 0; rc == 0 && done < count; done += ASKED_AT_ONCE)
 		rc = follow_events(home, ids.data + done * EVENT_ID_SIZE,

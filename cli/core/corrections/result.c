@@ -56,7 +56,7 @@ int result_list_events(struct correction_result *r, const char *home, enum actio
 	struct buffer indexes = { .max = BATCH_EVENTS * sizeof(uint64_t) };
 	char reference[REFERENCE_MAX];
 	struct batch b;
-	int rc = batch_try(&b, home, f) < 0 ? -1 : activity_find(&found, filter, value, 1, f);
+	int rc = batch_open(&b, home, f) < 0 ? -1 : activity_find(&found, filter, value, 1, f);
 	struct span ids = rc == 0 && found.count ? found.at->event_ids : (struct span){ 0 };
 	r->recorded = (unsigned)(ids.size / EVENT_ID_SIZE);
 	ids.size = (size_t)(r->recorded < BATCH_EVENTS ? r->recorded : BATCH_EVENTS)

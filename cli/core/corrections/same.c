@@ -82,7 +82,6 @@ static int same_check(const struct named *a, const struct named *b, bool one, st
 /* Refuses a link that would not count. */
 static int same_send(struct batch *b, const struct named n[2], bool one, struct fault *f)
 {
-	b->options.is_strict = true;
 	if (same_add(b, &n[0].ident, &n[1].ident, one, f) == 0 && batch_send(b, f) == 0)
 		return 0;
 	if (!b->result.refused.text[WARNING_NOT_COUNTED])

@@ -377,50 +377,43 @@ static int add_answers(const struct edit *e, struct fields *out, struct fault *f
 	}
 	if (rc == 0 && e->act->count == 1 && identity_change(e, e->act->device) == IDENTITY_MOVED)
 		rc = fields_add(out, EDIT_EVENTS_MOVED, "yes", f);
-	/* After a merge, an undo could not tell the notes of the two devices apart. */
-	if (rc == 0 && moves_notes(e) && !e->joins)
-		rc = add_change(out, EDIT_NOTES_MOVED, e->present.of[e->number],
-				identity_new(e, e->act->device).value, f);
+	if (rc == 0 && moves_notes(e))
+		rc = add_change(out, e->joins ? EDIT_NOTES_MERGED : EDIT_NOTES_MOVED,
+				e->present.of[e->number], identity_new(e, e->act->device).value, f);
 	return rc;
 }
 
 static int send_devices(struct edit *e, struct sending *to, struct fault *f)
 {
 	const struct selection *a = e->act;
-	for (unsigned i = 0; i < a->count; i++) {
-		if (send_device(e, &a->device[i], to, f) < 0)
+	for (struct form *s = a->device; s < a->device + a->count; s++) {
+		batch_depend_on(&to->batch, device_key(form_life(s)),
+				s->known.life ? &s->known.life->view : &a->all.view);
+		if (send_device(e, s, to, f) < 0)
 			return -1;
+		e->no_names &= !to->copies.count;
 	}
-	to->batch.options.no_names = e->no_names && !to->copies.corrected.used ? 2 : 0;
+	to->batch.options.no_names = e->no_names;
 	return batch_send(&to->batch, f);
-}
-
-static int move_private_data(struct edit *e, const struct sending *to, struct fault *f)
-{
-	const char *home = e->act->context.home;
-	e->no_names = to->batch.options.no_names;
-	if (to->copies.corrected.used && requests_follow_names(home, &to->copies.corrected, f) < 0)
-		return -1;
-	return moves_notes(e) ? device_move_notes(home, e->present.of[e->number],
-						  identity_new(e, e->act->device).value, f)
-			      : 0;
 }
 
 /* Without a commit, this is a dry run. */
 static int send_edit(struct edit *e, const uint8_t id[EVENT_ID_SIZE],
 		     struct activity_commit *commit, struct fault *f)
 {
+	const char *home = e->act->context.home;
+	if (commit && follow_ups_finish(home, f) < 0)
+		return -1;
 	struct sending *to = malloc(sizeof *to);
-	if (!to)
-		return fault_set(f, FAULT_IO, "no memory");
-	int rc = batch_try(&to->batch, e->act->context.home, f);
-	to->batch.options = (struct batch_options){ .is_strict = e->is_strict,
-						    .is_dry_run = !commit,
-						    .is_atomic = true,
-						    .finds_effects = true };
+	int rc = batch_open(&to->batch, home, f);
+	consent_set_options(&to->batch, &e->consent, !commit);
+	/* Both records of a device that is merged may have its arrival. */
+	if (e->joins)
+		to->batch.options.confirmed |= WARNING_BIT(WARNING_ALREADY_HERE)
+					       | WARNING_BIT(WARNING_REPEATED);
 	to->act = id;
 	to->defaults = (struct defaults){ .now_ms = clock_now_ms(), .commune = to->batch.commune };
-	to->copies = (struct copies){ .batch = &to->batch, .corrected.max = ACTIVITY_BYTES_MAX };
+	to->copies = (struct copies){ .batch = &to->batch };
 	if (commit)
 		activity_commit_begin(commit, &to->batch);
 	if (rc == 0 && commit)
@@ -430,10 +423,11 @@ static int send_edit(struct edit *e, const uint8_t id[EVENT_ID_SIZE],
 	if (commit)
 		activity_commit_end(commit);
 	if (rc == 0 && commit)
-		rc = move_private_data(e, to, f);
+		rc = follow_ups_finish(home, f);
 	json_array_clear(e->effects);
-	json_array_extend(e->effects, to->batch.result.effects);
-	buffer_clear(&to->copies.corrected);
+	const uint64_t contradictions = consent_list_effects(&to->batch, &e->consent, e->effects);
+	if (rc == 0)
+		e->consent.confirmed = contradictions;
 	batch_close(&to->batch);
 	free(to);
 	return rc;

@@ -7,7 +7,7 @@
 int target_open(struct target *t, const char *home, struct fault *f)
 {
 	*t = (struct target){ 0 };
-	return batch_try(&t->batch, home, f);
+	return batch_open(&t->batch, home, f);
 }
 
 void target_close(struct target *t)

@@ -258,9 +258,61 @@ static int refuse_older(void *first, const struct life *of, const struct life_li
 			 member_reference(at->author, at->epoch, at->index, name));
 }
 
+/* --- an undo that was interrupted --- */
+
+struct sought {
+	const struct correction_request *request;
+	bool is_found;
+};
+
+static int match_target(void *sought, const struct life *of, const struct life_line *line,
+			struct fault *f)
+{
+	struct sought *s = sought;
+	const struct life_input *at = line->input;
+	const char *target = s->request->target, *name = activity_device_name(of, line);
+	char reference[REFERENCE_MAX];
+	(void)f;
+	member_reference(at->author, at->epoch, at->index, reference);
+	s->is_found |= !strcmp(target, reference) || (of && life_is_meant(of, target))
+		       || (name && !strcmp(target, name));
+	return 0;
+}
+
+/* A repeated command completes that undo, instead of going further back. Returns 1 if it does. */
+static int find_interrupted(const struct batch *b, const struct correction_request *q,
+			    struct correction_result *r, struct fault *f)
+{
+	struct activity last = { q->by.home, .ignores_undos = true }, undone = last;
+	struct sought s = { q, !q->target };
+	char newest[REFERENCE_MAX];
+	member_reference(b->member, b->epoch, b->result.next - 1, newest);
+	int rc = follow_ups_find_last(&last, f);
+	if (rc > 0 && last.at->action == ACTION_UNDO && activity_has_reference(last.at, newest)) {
+		s.is_found = s.is_found || !strcmp(q->target, last.at->subject);
+		rc = activity_open(&undone, last.at->subject, f);
+		if (rc == 0 && !s.is_found)
+			rc = activity_each_event(q->by.home, undone.at, match_target, &s, f);
+		r->was_interrupted = rc == 0 && s.is_found;
+	}
+	if (r->was_interrupted) {
+		snprintf(r->action, sizeof r->action, "%s", last.at->subject);
+		snprintf(r->subject, sizeof r->subject, "%s", last.at->subject);
+		rc = strchr(r->action, '/') ? 0 : describe_action(q, r, f);
+	}
+	activity_clear(&undone);
+	activity_clear(&last);
+	return rc < 0 ? -1 : r->was_interrupted;
+}
+
+/* --- undoing --- */
+
 static int find(struct target *t, const struct correction_request *q, struct correction_result *r,
 		struct fault *f)
 {
+	const int is_interrupted = find_interrupted(&t->batch, q, r, f);
+	if (is_interrupted)
+		return is_interrupted < 0 ? -1 : 0;
 	if (q->target && is_range(&t->batch, q->target)) {
 		if (stale_reference_check(&t->batch, q->target, f) < 0)
 			return -1;
@@ -292,12 +344,15 @@ int correction_undo(const struct correction_request *q, struct correction_result
 		    struct fault *f)
 {
 	json_array_clear(r->effects);
-	const int count = correction_withdraw(q->by.home, q->worker, r->action, q->is_dry_run,
-					      r->effects, f);
+	const int count = withdraw_events(q->by.home, q->worker, r->action, q->is_dry_run,
+					  r->effects, f);
 	if (count < 0 || q->is_dry_run)
 		return count < 0 ? -1 : 0;
-	if (count == 0)
+	if (count == 0 && !r->was_interrupted)
 		return fault_set(f, FAULT_INPUT,
 				 "nothing was changed, because these events are already undone");
-	return result_list_events(r, q->by.home, ACTIONS_UNDOING, r->action, f);
+	/* Until its last step, a repeated command recognises this undo. */
+	return result_list_events(r, q->by.home, ACTIONS_UNDOING, r->action, f) < 0
+		       ? -1
+		       : follow_ups_finish(q->by.home, f);
 }

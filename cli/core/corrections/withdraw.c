@@ -5,6 +5,7 @@
 
 #include "cli/core/corrections/internal.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "proto/event/id.h"
 
 struct undoing {
@@ -12,10 +13,9 @@ struct undoing {
 	struct activity_commit commit;
 	char id[2 * EVENT_ID_SIZE + 1];
 	const struct activity_entry *undone;
-	struct buffer corrected; /* the argument for requests_follow_names() */
-	struct buffer versions;  /* the ids of one event and of its copies */
-	bool is_standing;        /* One of those versions stands. */
-	unsigned devices;        /* the number of standing events that have a device */
+	struct buffer versions; /* the ids of one event and of its copies */
+	bool is_standing;       /* One of those versions stands. */
+	unsigned devices;       /* the number of standing events that have a device */
 	char summary[TEXT_MAX + 5];
 };
 
@@ -57,8 +57,6 @@ static int correct_versions(struct undoing *u, struct fault *f)
 		const uint8_t *target = u->versions.data + at;
 		uint8_t id[EVENT_ID_SIZE];
 		derive_correction_id(u, target, id);
-		write_bytes(&u->corrected, target, EVENT_ID_SIZE);
-		write_bytes(&u->corrected, id, EVENT_ID_SIZE);
 		rc = correction_add(&u->batch, id, target, NULL, f);
 	}
 	buffer_reset(&u->versions);
@@ -120,29 +118,49 @@ static int send_corrections(struct undoing *u, const char *home, struct fault *f
 	const bool is_sent = activity_each_event(home, u->undone, correct, u, f) == 0
 			     && correct_versions(u, f) == 0 && batch_send(&u->batch, f) == 0;
 	activity_commit_end(&u->commit);
-	if (!is_sent || requests_follow_names(home, &u->corrected, f) < 0)
-		return -1;
-	return u->batch.result.recorded ? notes_follow_undo(home, u->undone, true, f) : 0;
+	return is_sent ? 0 : -1;
 }
 
-int correction_withdraw(const char *home, const char *worker, const char *what, bool is_dry_run,
-			json_t *effects, struct fault *f)
+/* Appends the id or the references. A single event is followed by the rest of its action. */
+static int widen(const char *home, const char *what, struct buffer *out, struct fault *f)
+{
+	const char *slash = strchr(what, '/');
+	char reference[REFERENCE_MAX];
+	struct target t;
+	write_format(out, "%s", what);
+	if (!slash || strpbrk(slash, ",-") || strlen(what) >= sizeof reference)
+		return 0;
+	int rc = target_open(&t, home, f);
+	snprintf(t.reference, sizeof t.reference, "%s", what);
+	if (rc == 0)
+		rc = target_read(&t, f);
+	for (unsigned i = 0; rc == 0 && t.life && line_stands(t.line) && i < t.life->line_count;
+	     i++) {
+		const struct life_line *other = &t.life->line[i];
+		if (move_is_companion(t.line, other))
+			write_format(out, ",%s",
+				     bundle_reference(view_entry(&t.query.view, other), reference));
+	}
+	target_close(&t);
+	return rc;
+}
+
+int withdraw_events(const char *home, const char *worker, const char *what, bool is_dry_run,
+		    json_t *effects, struct fault *f)
 {
 	struct undoing *u = calloc(1, sizeof *u);
 	struct activity found = { .home = home };
-	if (!u)
-		return fault_set(f, FAULT_IO, "no memory");
-	buffer_init(&u->corrected, 2 * ACTIVITY_BYTES_MAX);
+	struct buffer events = { .max = ACTIVITY_BYTES_MAX };
 	buffer_init(&u->versions, ACTIVITY_BYTES_MAX);
 	u->commit.entry = (struct activity_entry){ ACTION_UNDO, u->id, .worker = worker,
 						   .subject = what, .summary = u->summary };
-	int rc = batch_try(&u->batch, home, f) < 0 || choose_id(u, home, what, f) < 0
+	int rc = batch_open(&u->batch, home, f) < 0 || choose_id(u, home, what, f) < 0
+				 || (!is_dry_run && follow_ups_finish(home, f) < 0)
+				 || widen(home, what, &events, f) < 0
 			 ? -1
-			 : activity_open(&found, what, f);
+			 : activity_open(&found, text_end(&events), f);
 	u->undone = found.at;
-	u->batch.options = (struct batch_options){ .is_dry_run = is_dry_run,
-						   .is_atomic = true,
-						   .finds_effects = true };
+	consent_set_options(&u->batch, &(struct consent){ 0 }, is_dry_run);
 	if (rc == 0 && found.at->is_pending)
 		rc = fault_set(f, FAULT_UNAVAILABLE,
 			       "tracd did not report what this action has "
@@ -151,10 +169,17 @@ int correction_withdraw(const char *home, const char *worker, const char *what, 
 		rc = send_corrections(u, home, f);
 	const int count = rc < 0 ? -1 : (int)u->batch.result.recorded;
 	json_array_extend(effects, u->batch.result.effects);
-	buffer_clear(&u->corrected);
+	buffer_clear(&events);
 	buffer_clear(&u->versions);
 	activity_clear(&found);
 	batch_close(&u->batch);
 	free(u);
 	return count;
+}
+
+int correction_withdraw(const char *home, const char *worker, const char *what, bool is_dry_run,
+			json_t *effects, struct fault *f)
+{
+	const int count = withdraw_events(home, worker, what, is_dry_run, effects, f);
+	return count < 0 || (!is_dry_run && follow_ups_finish(home, f) < 0) ? -1 : count;
 }

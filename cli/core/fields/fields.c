@@ -304,10 +304,6 @@ static int set_date(struct draft *d, const struct fields *l, const struct defaul
 {
 	const char *date = fields_value(l, "date"), *zone = fields_value(l, "zone");
 	struct civil t, now;
-	if (by->coarse) {
-		draft_time(d, by->time_ms, by->zone_minutes);
-		return 0;
-	}
 	if (!date && by->date_needed)
 		return fault_set(f, FAULT_INPUT, "the event's date is missing. Give it as "
 						 "YYYY-MM-DD, or with a time, as "
@@ -332,7 +328,8 @@ static int set_date(struct draft *d, const struct fields *l, const struct defaul
 
 static bool is_ours(const char *name)
 {
-	return !strcmp(name, "kind") || !strcmp(name, "date") || !strcmp(name, "zone");
+	return !strcmp(name, "kind") || !strcmp(name, "date") || !strcmp(name, "zone")
+	       || !strcmp(name, FIELD_CONFIRM);
 }
 
 /* What an event says for this field: for the name of a person, a code. */
@@ -357,7 +354,7 @@ static bool is_own_commune(const struct fields *l, const struct defaults *by)
 	const char *commune = fields_value(l, "commune");
 	if (!by->commune || !*by->commune)
 		return false;
-	return by->coarse || !commune || !strcmp(commune, by->commune)
+	return !commune || !strcmp(commune, by->commune)
 		|| (who_is_private(l) && is_same_department(commune, by->commune));
 }
 
@@ -430,7 +427,7 @@ static int set_all(struct draft *d, const struct fields *l, const struct default
 	if (own)
 		draft_commune(d, by->commune);
 	draft_id(d, by->id);
-	draft_recorded(d, by->coarse ? by->recorded_ms : by->now_ms);
+	draft_recorded(d, by->now_ms);
 	for (unsigned i = 0; i < l->count; i++) {
 		const struct field *at = &l->at[i];
 		if (is_ours(at->name) || (own && !strcmp(at->name, "commune"))
@@ -508,6 +505,13 @@ static int refuse_size(const struct fields *l, struct fault *f)
 			ENTRY_SIZE_MAX);
 	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", longest->name,
 			 quote_text(longest->value).text, text_refusal("value", longest->value));
+}
+
+struct defaults defaults_with_id(const uint8_t id[EVENT_ID_SIZE])
+{
+	struct defaults d = { 0 };
+	memcpy(d.id, id, sizeof d.id);
+	return d;
 }
 
 int fields_event(const struct fields *l, const struct defaults *by, struct buffer *out,

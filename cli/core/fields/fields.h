@@ -74,6 +74,9 @@ bool reset_implies(const char *field);
 #define FIELD_ENCRYPTED "encrypted"
 /* Any event may have this field, "yes" if its day is an estimate. */
 #define FIELD_ESTIMATED "estimated"
+/* Any event may have this field, with the codes of the warnings that are confirmed. It is not
+ * signed. */
+#define FIELD_CONFIRM "confirm"
 
 /* Whether a person asks for a new one: "new" or "nouveau". */
 bool says_new(const char *typed);
@@ -102,11 +105,9 @@ struct defaults {
 	uint8_t id[EVENT_ID_SIZE]; /* id of the event */
 	unsigned given;            /* Given bits (control.proto), set by given_id_resolve() */
 	const struct coder *coder; /* NULL: the event is only tried, and names nobody */
-	/* With coarse, the event says these, and commune, whatever the fields say. */
-	bool coarse;
-	int zone_minutes;
-	int64_t time_ms, recorded_ms;
 };
+
+struct defaults defaults_with_id(const uint8_t id[EVENT_ID_SIZE]);
 
 /*
  * Builds the event, checks it with event_check() and appends it to out. The field

@@ -6,8 +6,6 @@
 #define ANSWER_PERSON "person"
 /* The day of the action. If it is empty or absent, the action is recorded as of now. */
 #define ANSWER_DAY "day"
-/* A disk's number that was refused once, and that the user has entered again. */
-#define ANSWER_SURE "sure"
 /* The codes of the warnings that the user has accepted, as warnings_write_codes() lists them. */
 #define ANSWER_CONFIRMED "confirmed"
 

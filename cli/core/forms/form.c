@@ -151,6 +151,15 @@ static const char *propose(const struct form *form, const struct form_step *step
 
 /* --- answers --- */
 
+int form_keep_typed_number(const struct form *form, struct fields *event, struct fault *f)
+{
+	const struct ident *wrong = form_life(form) ? life_mistyped_serial(form_life(form)) : NULL;
+	if (!wrong || form->kind->tag != TRAC__EVENT__BODY_RECEIVED
+	    || !ident_is(wrong, form->typed))
+		return 0;
+	return fields_set(event, "serial", form->typed, f);
+}
+
 int form_start_event(struct form *form, struct fault *f)
 {
 	struct fields *event = &form->event;
@@ -158,6 +167,7 @@ int form_start_event(struct form *form, struct fault *f)
 	form->old_disk[0] = form->destination[0] = '\0';
 	if (fields_add(event, "kind", form->kind->name, f) < 0
 	    || fields_copy(event, &form->known.ident, f) < 0
+	    || form_keep_typed_number(form, event, f) < 0
 	    || fields_copy(event, &form->given, f) < 0)
 		return -1;
 	for (unsigned i = 0; i < form->always->count; i++) {
@@ -321,7 +331,7 @@ int form_complete(struct form *form, const struct form_now *now, struct fault *f
 	    && fields_add(event, "commune", form->commune, f) < 0)
 		return -1;
 	memcpy(id, now->id, sizeof id);
-	household_id(event, id);
+	household_id(form->kind, id);
 	hex_write(id_text, id, sizeof id);
 	return fields_add(event, "id", id_text, f) < 0 ? -1 : form_make_removal(form, id, f);
 }

@@ -35,10 +35,9 @@ struct form {
 	unsigned device_count;          /* the answers apply to this many devices */
 
 	char department[4];
-	char typed[TEXT_MAX + 1];   /* the identifier as it was typed */
-	char query[TEXT_MAX + 1];   /* the same, normalised */
-	char typed_kind[24];        /* "imei" for imei=...; empty if the kind is guessed */
-	char doubted[TEXT_MAX + 1]; /* a disk that action_has_foreign_number() refused once */
+	char typed[TEXT_MAX + 1]; /* the identifier as it was typed */
+	char query[TEXT_MAX + 1]; /* the same, normalised */
+	char typed_kind[24];      /* "imei" for imei=...; empty if the kind is guessed */
 	struct form_known known;
 	bool is_open;      /* the identifier names one device or one loose disk */
 	bool may_be_disk;  /* the user must specify whether the new item is a disk */
@@ -138,6 +137,9 @@ int form_check_extras(const char *text, struct fault *f);
 
 /* Begins form->event with its kind, its identifiers and the given fields. */
 int form_start_event(struct form *form, struct fault *f);
+/* An arrival under a number that an edit has replaced may be that of another device, so the event
+ * keeps that number for the rules. */
+int form_keep_typed_number(const struct form *form, struct fields *event, struct fault *f);
 /* Returns true if the question applies to the event so far, and has no answer yet. */
 bool form_is_due(const struct form *form, const struct form_step *step);
 /* Returns true if the question may be left without an answer. */

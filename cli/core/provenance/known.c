@@ -90,22 +90,6 @@ bool life_has_other(const struct life *l, Trac__IdentifierKind kind, const char 
 	return any && *value;
 }
 
-int known_look_fields(const struct client *c, const struct fields *device, const char *name,
-		      struct view *v, struct fault *f)
-{
-	for (unsigned k = 0; k < device->count; k++) {
-		const struct field *one = &device->at[k];
-		if (strcmp(one->name, "imei") != 0 || one->value == name)
-			continue;
-		const int rc = known_look(c, one->value, v, f);
-		if (rc < 0 || v->lives.count)
-			return rc;
-		view_clear(v);
-		*v = (struct view){ 0 };
-	}
-	return known_look(c, name, v, f);
-}
-
 static bool shares_imei(const struct life *l, const struct fields *device)
 {
 	for (unsigned k = 0; life_imei(l) && k < device->count; k++) {
@@ -277,12 +261,15 @@ static void keep_found(void *ctx, unsigned at, const Trac__Reply *r)
 	read_found(r, (struct alike_asked *)ctx + at);
 }
 
-int devices_alike(struct client *c, struct alike_asked *of, unsigned count, struct fault *f)
+int devices_alike(struct client *c, struct alike_asked *of, unsigned count, bool is_local,
+		  struct fault *f)
 {
 	Trac__SearchRequest search[ALIKE_ASKED_MAX];
 	Trac__Request request[ALIKE_ASKED_MAX];
 	assert(count <= ALIKE_ASKED_MAX);
-	for (unsigned k = 0; k < count; k++)
+	for (unsigned k = 0; k < count; k++) {
 		ask_for(of[k].value, true, &search[k], &request[k]);
+		search[k].has_here = search[k].here = is_local;
+	}
 	return client_ask_all(c, request, count, keep_found, of, f);
 }

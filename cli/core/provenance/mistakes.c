@@ -80,6 +80,13 @@ static void compare_by_prefix(struct client *c, struct mistakes *m, size_t lengt
 	}
 }
 
+void identifier_find_look_alikes(struct client *c, const char *typed, struct mistakes *out)
+{
+	*out = (struct mistakes){ 0 };
+	ident_query(typed, out->typed);
+	add_look_alikes(c, out, out->typed);
+}
+
 void identifier_find_mistakes(struct client *c, const char *typed, bool is_local,
 			      struct mistakes *out)
 {

@@ -36,8 +36,7 @@ struct view {
 	struct life_input *input;          /* in the order of `event` */
 	struct lives lives;
 	struct parts parts;
-	struct history extension; /* the owner of the events that view_extend() has added */
-	bool *asked;              /* for each device, whether the query names it */
+	bool *asked; /* for each device, whether the query names it */
 	unsigned asked_count;
 	bool asks_all;       /* choose_texts() sets it if the query is not an identifier. */
 	char *const *listed; /* the devices of a list lookup; borrowed */
@@ -74,6 +73,8 @@ struct query {
 	int64_t until_ms;           /* the end of a part of a watchlist, or INT64_MAX */
 };
 
+/* Refuses a text that cannot be an identifier. */
+int query_check_text(const char *text, struct fault *f);
 /* An empty result is not an error. */
 int query_run(struct query *k, const struct query_request *q, struct fault *f);
 /* Takes steps 1 and 2, so that only the bundle of the view is set. Every lookup uses this call. */
@@ -119,9 +120,10 @@ void view_clear(struct view *v);
  * event cites only a hash, which anyone can invent. */
 int view_find_missing_reports(struct view *v, struct fault *f);
 
-/* Adds those inputs of `more` that the view lacks to its history, once, and takes ownership of
- * `more`. They are not among the events of the view, and have no entry. */
-int view_extend(struct view *v, struct history *more, struct fault *f);
+/* Completes a view that has only its home, its reach and the inputs of its history, as if a lookup
+ * of that identifier had found them. They have no entry. */
+int view_adopt_history(struct view *v, const char *identifier, struct member_log *members,
+		       struct fault *f);
 
 const struct proved_entry *view_entry(const struct view *v, const struct life_line *line);
 const struct proved_entry *view_entry_at(const struct view *v, const struct life_input *at);
@@ -230,9 +232,6 @@ const struct life_line *known_entry(const struct view *v, const char *reference)
 
 /* Looks up an identifier. A node that awaits admission can record, so it gets an empty view. */
 int known_look(const struct client *c, const char *value, struct view *v, struct fault *f);
-/* The same for the arguments of life_of_fields(). */
-int known_look_fields(const struct client *c, const struct fields *device, const char *name,
-		      struct view *v, struct fault *f);
 /* Looks up an identifier, and returns the result of life_meant(). */
 const struct life *known_device(struct client *c, const char *value, struct query *k);
 bool value_names_device(struct client *c, const char *value);
@@ -255,6 +254,8 @@ struct mistakes {
  * failure. */
 void identifier_find_mistakes(struct client *c, const char *typed, bool is_local,
 			      struct mistakes *out);
+/* The same for the look-alikes alone, at this node. */
+void identifier_find_look_alikes(struct client *c, const char *typed, struct mistakes *out);
 
 #define ALIKE_ASKED_MAX 200
 struct alike_asked {
@@ -262,6 +263,8 @@ struct alike_asked {
 	bool is_known;
 	bool has_others; /* It is unknown, but looks like a known identifier. */
 };
-int devices_alike(struct client *c, struct alike_asked *of, unsigned count, struct fault *f);
+/* Each value is a question of its own, so a long list should be local: hubs ration their time. */
+int devices_alike(struct client *c, struct alike_asked *of, unsigned count, bool is_local,
+		  struct fault *f);
 
 #endif

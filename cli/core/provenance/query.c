@@ -47,16 +47,21 @@ static Trac__LookupRequest make_lookup(const struct query_request *q)
 	return lookup;
 }
 
+int query_check_text(const char *text, struct fault *f)
+{
+	if (strlen(text) <= TEXT_MAX && text_is_clean(text, strlen(text)))
+		return 0;
+	return fault_set(f, FAULT_USAGE, "the identifier must be plain text of at most %d bytes",
+			 TEXT_MAX);
+}
+
 int query_run(struct query *k, const struct query_request *q, struct fault *f)
 {
 	Trac__LookupRequest lookup = make_lookup(q);
 	struct client own = { .fd = -1 };
 	*k = (struct query){ 0 };
-	if (q->text && (strlen(q->text) > TEXT_MAX || !text_is_clean(q->text, strlen(q->text))))
-		return fault_set(f, FAULT_USAGE,
-				 "the identifier must be plain text of at most %d "
-				 "bytes",
-				 TEXT_MAX);
+	if (q->text && query_check_text(q->text, f) < 0)
+		return -1;
 	if (!q->client && client_open(&own, q->home, f) < 0)
 		return -1;
 	const int rc = query_fetch(k, q->client ? q->client : &own, &lookup, f);

@@ -21,8 +21,8 @@
 static void clear_events(struct view *v)
 {
 	history_clear(&v->history);
-	history_clear(&v->extension);
-	for (unsigned i = 0; i < (v->is_decoded ? v->bundle.count : v->count); i++)
+	/* Without entries, the history has owned the events. */
+	for (unsigned i = 0; v->entry && i < (v->is_decoded ? v->bundle.count : v->count); i++)
 		unpack_free(v->event[i]);
 	free(v->event);
 	free(v->entry);
@@ -201,7 +201,7 @@ static int compute(struct view *v, struct fault *f)
 	v->parts = v->history.parts;
 	if (rc < 0)
 		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
-	for (unsigned i = 0; i < v->count; i++) {
+	for (unsigned i = 0; v->entry && i < v->count; i++) {
 		const char *lot = v->event[i]->lot;
 		const struct span logged = v->entry[i]->bytes;
 		v->input[i].has_lot_code = lot && (alias_is(lot)
@@ -240,29 +240,22 @@ int view_fold(struct view *v, struct texts *typed, struct fault *f)
 	return compute(v, f) < 0 ? -1 : view_ask(v, f);
 }
 
-static bool has_input(const struct view *v, const struct life_input *other)
+int view_adopt_history(struct view *v, const char *identifier, struct member_log *members,
+		       struct fault *f)
 {
-	for (unsigned i = 0; other->index < INDEX_PENDING && i < v->count; i++) {
-		const struct life_input *own = &v->history.input[i];
-		if (own->index == other->index && own->epoch == other->epoch
-		    && !strcmp(own->author, other->author))
-			return true;
-	}
-	return false;
-}
-
-int view_extend(struct view *v, struct history *more, struct fault *f)
-{
-	v->extension = *more;
-	*more = (struct history){ 0 };
-	for (unsigned i = 0; i < v->extension.count; i++) {
-		const struct life_input *input = &v->extension.input[i];
-		if (!has_input(v, input) && history_add(&v->history, input) < 0)
-			return fault_set(f, FAULT_IO, "no memory");
-	}
-	if (v->history.count == v->count)
-		return 0;
-	return compute(v, f) < 0 ? -1 : view_ask(v, f);
+	Trac__Bundle message = TRAC__BUNDLE__INIT;
+	struct buffer packed = { .max = (size_t)2 * TEXT_MAX };
+	message.query = (char *)identifier;
+	pack(&message, &packed);
+	v->bundle.message = unpack(&trac__bundle__descriptor,
+				   (struct span){ packed.data, packed.used }, UNPACK_STRICT, f);
+	buffer_clear(&packed);
+	v->bundle.shared = member_log_share(members);
+	v->bundle.registry = members ? members->registry : NULL;
+	v->event = calloc(v->history.count + 1, sizeof *v->event);
+	for (; v->count < v->history.count; v->count++)
+		v->event[v->count] = (Trac__Event *)v->history.input[v->count].event;
+	return !v->bundle.message || compute(v, f) < 0 ? -1 : view_ask(v, f);
 }
 
 /* Replaces an event of the view by its typed form. */

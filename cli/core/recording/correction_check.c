@@ -3,7 +3,7 @@
  *
  * An event and its replacements are versions of one fact. At most one of them may count, and a fact
  * that was withdrawn may come back only as it was. A correction is refused only if it would break
- * this. One that is merely useless gets a warning.
+ * this. One that is merely useless gets a warning, which rules.c refuses.
  *
  * A check fails with FAULT_INPUT if it refuses the correction.
  */
@@ -29,6 +29,7 @@ struct effect {
 struct check {
 	struct batch *batch;
 	unsigned position;
+	unsigned idle_count;          /* the corrections that withdraw what is already undone */
 	uint8_t cited[EVENT_ID_SIZE]; /* the target as its author gave it */
 	struct version target, other;
 	struct effect effect[]; /* one for each waiting event */
@@ -46,7 +47,7 @@ static bool is_logged_after(const struct life_input *a, const struct life_input 
 
 static void warn(const struct check *k, enum warning w, const char *text)
 {
-	k->batch->queue->event[k->position].warnings.text[w] = text;
+	batch_finding(k->batch, k->position)->warnings.text[w] = text;
 }
 
 /* Reads an event as the log has it, without this batch. */
@@ -77,9 +78,7 @@ static bool is_retry(const struct check *k)
 
 static void set_target(struct check *k, const uint8_t id[EVENT_ID_SIZE])
 {
-	const Trac__Event *e = k->batch->queue->event[k->position].opened;
-	memcpy(e->corrected->target.data, id, EVENT_ID_SIZE);
-	trac__event__pack(e, (uint8_t *)batch_event(k->batch, k->position).data);
+	memcpy(batch_correction(k->batch, k->position)->target.data, id, EVENT_ID_SIZE);
 }
 
 /* Reads the current version of the target. An undo that withdraws every version is left as it is.
@@ -246,12 +245,21 @@ static int check_correction(struct check *k, const Trac__Corrected *c, struct fa
 		return is_redirected < 0 ? -1 : 0;
 	if (!k->target.line) {
 		warn_if_unknown(k, c->target.data);
-		k->batch->queue->event[k->position].is_retry =
+		batch_finding(k->batch, k->position)->is_retry =
 			made_id_is_recorded(&k->batch->client, batch_id(k->batch, k->position));
 		return 0;
 	}
-	if (k->target.correction && !c->has_replacement && !version_successor(&k->target))
+	/* A copy of an outdated version would revert the edit that has replaced that version. */
+	if (is_redirected && c->has_replacement && k->target.line->input->index < INDEX_PENDING
+	    && event_id_is_copy(c->replacement.data, k->cited)
+	    && batch_find(k->batch, c->replacement.data) < k->batch->count)
+		return refuse_replaced(k->target.line, f);
+	/* An undo withdraws all versions of an event, of which only one stands. */
+	const bool is_undone = k->target.correction && !c->has_replacement
+			       && !version_successor(&k->target);
+	if (is_undone && !k->batch->options.is_correction)
 		warn(k, WARNING_ALREADY_UNDONE, N_("the event was already undone"));
+	k->idle_count += is_undone;
 	if (c->has_replacement && check_replacement(k, c->replacement.data, is_redirected, f) < 0)
 		return -1;
 	return check_chain(k, f);
@@ -324,7 +332,7 @@ static int check_one_version(struct check *k, const struct effect *effect, struc
 {
 	char original[REFERENCE_MAX], copy[REFERENCE_MAX];
 	struct batch *b = k->batch;
-	if (b->count == BATCH_EVENTS && b->options.is_atomic)
+	if (b->count == BATCH_EVENTS && b->options.is_correction)
 		return 0;
 	if (version_read(b, effect->original, EVENT_SET_ALL, &k->target, f) < 0
 	    || version_read(b, effect->copy, EVENT_SET_ALL, &k->other, f) < 0)
@@ -350,23 +358,17 @@ static int look_up_devices(struct check *k, struct fault *f)
 				 f);
 }
 
-static void warn_unchecked(const struct check *k)
-{
-	warn(k, WARNING_NOT_CHECKED,
-	     N_("the device's history could not be read, so nothing was checked"));
-}
-
 /* Handles the failure of a check. Returns -1 if it ends the batch. */
-static int handle_failure(const struct check *k, struct refusal *out, const struct fault *f)
+static int handle_failure(const struct check *k, const struct fault *f)
 {
 	if (f->code == FAULT_INPUT)
-		*out = (struct refusal){ .position = k->position, .why = *f };
+		batch_refuse(k->batch, k->position, f);
 	else
-		warn_unchecked(k);
+		warn(k, WARNING_NOT_CHECKED, warning_not_checked);
 	return lookup_is_unavailable(k->batch, f) ? 0 : -1;
 }
 
-static int check_all(struct check *k, struct refusal *out, struct fault *f)
+static int check_all(struct check *k, struct fault *f)
 {
 	struct batch *b = k->batch;
 	const bool is_readable = corrections_look_up(b, f) == 0;
@@ -375,32 +377,33 @@ static int check_all(struct check *k, struct refusal *out, struct fault *f)
 	for (k->position = 0; k->position < b->count; k->position++) {
 		const Trac__Corrected *c = batch_correction(b, k->position);
 		if (c && !is_readable)
-			warn_unchecked(k);
-		if (c && is_readable && k->position < out->position && check_correction(k, c, f) < 0
-		    && handle_failure(k, out, f) < 0)
+			warn(k, WARNING_NOT_CHECKED, warning_not_checked);
+		if (c && is_readable && check_correction(k, c, f) < 0 && handle_failure(k, f) < 0)
 			return -1;
-		if (waiting_index(b, k->position + 1, f) < 0)
+		if (histories_add_waiting(b, k->position + 1, f) < 0)
 			return -1;
 	}
 	if (look_up_devices(k, f) < 0)
 		return -1;
-	for (k->position = 0; k->position < out->position; k->position++) {
+	for (k->position = 0; k->position < b->count; k->position++) {
 		const struct effect *effect = &k->effect[k->position];
+		if (!batch_correction(b, k->position))
+			continue;
+		if (k->idle_count == b->count)
+			warn(k, WARNING_ALREADY_UNDONE, N_("the event was already undone"));
 		const bool has_failed = (effect->undoes_edit && check_one_version(k, effect, f) < 0)
 					|| (*effect->device && check_effect(k, effect, f) < 0);
-		if (has_failed && handle_failure(k, out, f) < 0)
+		if (has_failed && handle_failure(k, f) < 0)
 			return -1;
 	}
 	return 0;
 }
 
-int corrections_admit(struct batch *b, struct refusal *out, struct fault *f)
+int corrections_judge(struct batch *b, struct fault *f)
 {
 	struct check *k = calloc(1, sizeof *k + b->count * sizeof *k->effect);
-	if (!k)
-		return fault_set(f, FAULT_IO, "no memory");
 	k->batch = b;
-	const int rc = check_all(k, out, f);
+	const int rc = check_all(k, f);
 	history_clear(&k->target.history);
 	history_clear(&k->other.history);
 	free(k);

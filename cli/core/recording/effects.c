@@ -8,7 +8,6 @@
 #include "cli/core/output/text.h"
 #include "cli/core/recording/internal.h"
 #include "cli/core/wording/sentences.h"
-#include "proto/wire/unpack.h"
 
 /* The most effects on devices that a result lists. Documents are always listed. */
 #define EFFECTS_MAX 5000
@@ -124,21 +123,16 @@ static int add_cited(struct batch *b, json_t *names, const uint8_t *id, struct f
 	return rc;
 }
 
-static int find_names(struct batch *b, unsigned count, json_t *names, struct fault *f)
+static int find_names(struct batch *b, json_t *names, struct fault *f)
 {
-	for (unsigned i = 0; i < count; i++) {
+	for (unsigned i = 0; i < b->count; i++) {
 		const Trac__Corrected *c = batch_correction(b, i);
 		if (c
 		    && (add_cited(b, names, c->target.data, f) < 0
 			|| (c->has_replacement && add_cited(b, names, c->replacement.data, f) < 0)))
 			return -1;
-		if (c || !b->options.finds_effects)
-			continue;
-		Trac__Event *e = event_open(batch_event(b, i), f);
-		if (!e)
-			return -1;
-		add_event(names, e);
-		unpack_free(e);
+		if (!c && b->options.is_correction)
+			add_event(names, batch_event(b, i));
 	}
 	return 0;
 }
@@ -169,14 +163,14 @@ static void add_neighbours(json_t *names, const struct history *h, const char *n
 	}
 }
 
-static int compare_device(struct batch *b, const char *name, unsigned count, json_t *names,
+static int compare_device(struct batch *b, const char *name, json_t *names,
 			  struct lost_claims *lost, struct fault *f)
 {
 	struct batch_queue *q = b->queue;
 	struct history before = { 0 }, after = { 0 };
 	int rc = event_set_fold(&q->events, name, q->first_unsent, &before, f);
 	if (rc == 0)
-		rc = event_set_fold(&q->events, name, q->first_unsent + count, &after, f);
+		rc = event_set_fold(&q->events, name, EVENT_SET_ALL, &after, f);
 	lives_prefer(&before.lives, b->member);
 	lives_prefer(&after.lives, b->member);
 	if (rc == 0) {
@@ -184,7 +178,7 @@ static int compare_device(struct batch *b, const char *name, unsigned count, jso
 		add_neighbours(names, &after, name);
 		rc = claims_compare(lost, b->member, name, &before, &after, f);
 	}
-	if (rc == 0 && b->options.finds_effects && json_array_size(b->result.effects) < EFFECTS_MAX)
+	if (rc == 0 && b->options.is_correction && json_array_size(b->result.effects) < EFFECTS_MAX)
 		compare_facts(b, name, read_facts(&before, name, b->member),
 			      read_facts(&after, name, b->member));
 	history_clear(&before);
@@ -192,27 +186,26 @@ static int compare_device(struct batch *b, const char *name, unsigned count, jso
 	return rc;
 }
 
-int effects_find(struct batch *b, unsigned count, struct fault *f)
+int effects_find(struct batch *b, struct fault *f)
 {
 	json_t *names = json_object();
 	struct lost_claims lost = { 0 };
 	json_array_clear(b->queue->effects);
-	int rc = find_names(b, count, names, f) < 0 ? -1 : look_up_names(b, names, f);
+	int rc = find_names(b, names, f) < 0 ? -1 : look_up_names(b, names, f);
 	/* An object keeps its order, so the neighbours that are added are visited too. */
 	for (void *at = json_object_iter(names); rc == 0 && at;
 	     at = json_object_iter_next(names, at))
-		rc = compare_device(b, json_string_value(json_object_iter_value(at)), count, names,
-				    &lost, f);
+		rc = compare_device(b, json_string_value(json_object_iter_value(at)), names, &lost,
+				    f);
 	if (rc == 0)
 		rc = claims_find_documents(b, &lost, f);
 	claims_clear(&lost);
 	json_decref(names);
 	if (rc == 0 || !lookup_is_unavailable(b, f))
 		return rc;
-	json_array_append_new(
-		b->queue->effects,
-		json_pack("{s:s, s:s, s:s}", "device", "", "code", "not_checked", "detail",
-			  N_("the device's history could not be read, so nothing was checked")));
+	json_array_append_new(b->queue->effects,
+			      json_pack("{s:s, s:s, s:s}", "device", "", "code", "not_checked",
+					"detail", warning_not_checked));
 	return 0;
 }
 
@@ -227,7 +220,8 @@ static const char *text_of(const json_t *object, const char *key)
 bool effect_needs_consent(const json_t *one)
 {
 	const char *code = text_of(one, "code");
-	return json_object_get(one, "document") || !strcmp(code, effect[FACT_ERASED][0].code)
+	return json_object_get(one, "document") || json_object_get(one, "contradicts")
+	       || !strcmp(code, effect[FACT_ERASED][0].code)
 	       || !strcmp(code, effect[FACT_ERASED][1].code);
 }
 
@@ -299,7 +293,7 @@ void effects_report(struct batch *b)
 		if (document && is_reported(b, document))
 			continue;
 		json_array_append(b->result.effects, one);
-		if (document && !b->options.finds_effects)
+		if (document && !b->options.is_correction)
 			warn(b, one);
 	}
 	json_array_clear(b->queue->effects);

@@ -5,10 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/recording.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 #include "proto/wire/unpack.h"
+#include "store/private/requests.h"
 
 /* The most events with an IMEI that one search reaches by another identifier. Thousands of phones
  * may share a serial number. */
@@ -23,7 +24,7 @@ struct item {
 	struct life_input input;            /* without its event and author */
 	uint64_t imei;                      /* the hash of its first IMEI, or 0 */
 	uint32_t search;
-	bool is_dropped;
+	bool is_dropped, is_hidden;
 };
 
 static struct item *item_at(const struct event_set *s, size_t number)
@@ -46,16 +47,22 @@ static int refuse_memory(struct fault *f)
 	return fault_set(f, FAULT_IO, "no memory");
 }
 
-void event_set_clear(struct event_set *s)
+void event_set_reset(struct event_set *s)
 {
 	buffer_clear(&s->bytes);
 	buffer_clear(&s->items);
 	buffer_clear(&s->key_items);
 	hashtable_clear(&s->by_key);
-	hashtable_clear(&s->asked);
-	fields_clear(&s->authors);
+	hashtable_clear(&s->asked_here);
+	hashtable_clear(&s->asked_hubs);
 	member_log_release(s->members);
-	*s = (struct event_set){ 0 };
+	*s = (struct event_set){ .authors = s->authors };
+}
+
+void event_set_clear(struct event_set *s)
+{
+	event_set_reset(s);
+	fields_clear(&s->authors);
 }
 
 /* --- adding --- */
@@ -97,6 +104,21 @@ static void index_listed(void *set, enum event_key type, const void *key, size_t
 		add_key(set, hash_key(type, key, size));
 }
 
+static uint64_t hash_request(const char *code)
+{
+	return ~hash_text(code);
+}
+
+static void index_request(struct event_set *s, const Trac__Event *e)
+{
+	char code[REQUEST_CODE_SIZE];
+	const char *need = request_read_step(e, &(struct request_step){ 0 });
+	if (!need)
+		return;
+	request_code(need, code);
+	add_key(s, hash_request(code));
+}
+
 /* Returns true for the announcement of a lot or of a list that raises the required erasure. */
 static bool is_sensitive_list(const Trac__Event *e)
 {
@@ -133,18 +155,17 @@ static int add(struct event_set *s, const struct life_input *input, struct fault
 	pack(input->event, &s->bytes);
 	item.size = s->bytes.used - item.offset;
 	event_keys(input->event, index_key, s);
+	if (input->index >= INDEX_PENDING)
+		index_request(s, input->event);
 	write_bytes(&s->items, &item, sizeof item);
 	return s->bytes.failed || s->items.failed || s->key_items.failed ? refuse_memory(f) : 0;
 }
 
-int event_set_add_unsent(struct event_set *s, struct span event, const char *member,
+int event_set_add_unsent(struct event_set *s, const Trac__Event *e, const char *member,
 			 struct fault *f)
 {
-	Trac__Event *e = event_open(event, f);
 	const struct life_input input = history_pending(e, member, s->unsent_count++);
-	const int rc = e ? add(s, &input, f) : -1;
-	unpack_free(e);
-	return rc;
+	return add(s, &input, f);
 }
 
 void event_set_drop_unsent(struct event_set *s, uint32_t first)
@@ -168,11 +189,46 @@ static const struct item *find_by_id(const struct event_set *s, const uint8_t id
 	for (; key != HASHTABLE_END; key = hashtable_next(&s->by_key, key)) {
 		const struct item *item = item_of_key(s, key);
 		if (!memcmp(item->id, id, EVENT_ID_SIZE) && item->input.index >= least
-		    && !item->is_dropped && (!author || !strcmp(item->author, author))
+		    && !item->is_dropped && !item->is_hidden
+		    && (!author || !strcmp(item->author, author))
 		    && (!first || item->input.index < first->input.index))
 			first = item;
 	}
 	return first;
+}
+
+void event_set_hide(struct event_set *s, const uint8_t id[EVENT_ID_SIZE], uint32_t number)
+{
+	struct item *item = (struct item *)find_by_id(s, id, NULL, INDEX_PENDING + number);
+	if (item && item->input.index == INDEX_PENDING + number)
+		item->is_hidden = true;
+}
+
+/* Returns the next unsent event after that index which names the request, or NULL. */
+static const struct item *find_step(const struct event_set *s, const char *code, uint64_t after)
+{
+	const struct item *next = NULL;
+	uint32_t key = hashtable_find(&s->by_key, hash_request(code));
+	for (; key != HASHTABLE_END; key = hashtable_next(&s->by_key, key)) {
+		const struct item *item = item_of_key(s, key);
+		if (item->input.index > after && find_by_id(s, item->id, item->author, 0) == item
+		    && (!next || item->input.index < next->input.index))
+			next = item;
+	}
+	return next;
+}
+
+void event_set_each_step(const struct event_set *s, const char *code, uint32_t limit,
+			 void (*visit)(void *ctx, const Trac__Event *e), void *ctx)
+{
+	struct fault ignored; /* The bytes were an event when they were added. */
+	for (const struct item *item = find_step(s, code, INDEX_PENDING - 1);
+	     item && item->input.index - INDEX_PENDING < limit;
+	     item = find_step(s, code, item->input.index)) {
+		Trac__Event *e = event_open(bytes_of(s, item), &ignored);
+		visit(ctx, e);
+		unpack_free(e);
+	}
 }
 
 struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE],
@@ -187,6 +243,7 @@ static int add_recorded(struct event_set *s, const struct view *v, struct fault 
 {
 	member_log_release(s->members);
 	s->members = member_log_share(v->bundle.shared);
+	s->reach = v->reach;
 	for (const struct life_input *input = v->input; input < v->input + v->count; input++) {
 		const ProtobufCBinaryData *id = &input->event->id;
 		const struct item *known = id->len == EVENT_ID_SIZE
@@ -201,12 +258,15 @@ static int add_recorded(struct event_set *s, const struct view *v, struct fault 
 
 /* --- collecting --- */
 
+#define MANY_EVENTS 16
+
 struct search {
 	struct event_set *set;
 	uint32_t limit;
 	struct history *history;
 	unsigned phone_events;
-	bool only_ids; /* Identifiers and lots are not followed. */
+	struct hashtable followed; /* the keys with many events, which most of these have too */
+	bool only_ids;             /* Identifiers and lots are not followed. */
 	bool has_failed;
 };
 
@@ -238,8 +298,12 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 	const uint64_t hash = hash_key(type, data, size);
 	uint32_t key = is_link(type) || type == KEY_LOT ? hashtable_find(by_key, hash)
 							: HASHTABLE_END;
-	for (; key != HASHTABLE_END; key = hashtable_next(by_key, key)) {
+	if (key == HASHTABLE_END || hashtable_find(&s->followed, hash) != HASHTABLE_END)
+		return;
+	for (unsigned n = 1; key != HASHTABLE_END; key = hashtable_next(by_key, key), n++) {
 		struct item *item = item_of_key(s->set, key);
+		if (n == MANY_EVENTS)
+			hashtable_add(&s->followed, hash);
 		if (item->search == s->set->search || s->history->count == LOOKUP_EVENTS_MAX)
 			continue;
 		if (type == KEY_VALUE && item->imei && item->imei != hash
@@ -263,24 +327,16 @@ int event_set_collect(struct event_set *set, const char *identifier, uint32_t li
 		      struct history *out, struct fault *f)
 {
 	struct search s = { .set = set, .limit = limit, .history = out };
-	char value[TEXT_MAX + 1];
+	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];
+	const unsigned readings = ident_readings(identifier, value);
 	*out = (struct history){ 0 };
 	set->search++;
-	ident_query(identifier, value);
-	follow_key(&s, KEY_VALUE, value, strlen(value));
+	for (unsigned i = 0; i < readings; i++)
+		follow_key(&s, KEY_VALUE, value[i], strlen(value[i]));
 	for (unsigned i = 0; i < out->count; i++)
 		event_keys(out->input[i].event, follow_key, &s);
+	hashtable_clear(&s.followed);
 	return s.has_failed ? refuse_memory(f) : 0;
-}
-
-bool event_set_exceeds(const struct event_set *s, const char *identifier, unsigned most)
-{
-	char value[TEXT_MAX + 1];
-	ident_query(identifier, value);
-	uint32_t key = hashtable_find(&s->by_key, hash_key(KEY_VALUE, value, strlen(value)));
-	for (unsigned count = 0; key != HASHTABLE_END && count < most; count++)
-		key = hashtable_next(&s->by_key, key);
-	return key != HASHTABLE_END;
 }
 
 int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
@@ -300,6 +356,7 @@ int event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE],
 	follow_key(&s, KEY_EVENT, id, EVENT_ID_SIZE);
 	for (unsigned i = 0; i < out->count; i++)
 		event_keys(out->input[i].event, follow_key, &s);
+	hashtable_clear(&s.followed);
 	return s.has_failed || history_compute(out) < 0 ? refuse_memory(f) : 0;
 }
 
@@ -310,96 +367,79 @@ bool event_set_has(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE], c
 
 /* --- looking up --- */
 
-/* The identifiers of one lookup. */
-struct lookup {
-	struct event_set *set;
-	struct client *client;
-	bool asks_hubs;
-	struct fields values;
-	int rc;
-	struct fault *fault;
-};
-
-/* The answer of the hubs includes that of this node. */
-static uint64_t hash_question(const char *identifier, bool asks_hubs)
+/* A reference is no identifier, although it may have the same letters as one. */
+static uint64_t hash_question(const char *identifier)
 {
-	return hash_text(identifier) ^ asks_hubs;
+	char value[TEXT_MAX + 1];
+	if (strchr(identifier, '/'))
+		return hash_text(identifier);
+	ident_query(identifier, value);
+	return hash_text(value);
 }
 
-static bool was_asked(const struct event_set *s, const char *identifier, bool asks_hubs)
+static bool has(const struct hashtable *asked, uint64_t hash)
 {
-	return hashtable_find(&s->asked, hash_question(identifier, true)) != HASHTABLE_END
-	       || hashtable_find(&s->asked, hash_question(identifier, asks_hubs)) != HASHTABLE_END;
+	return hashtable_find(asked, hash) != HASHTABLE_END;
 }
 
-int event_set_add_answer(struct event_set *s, const char *identifier, const struct view *v,
-			 struct fault *f)
+bool event_set_has_asked(const struct event_set *s, const char *identifier, bool asks_hubs)
 {
-	if (add_recorded(s, v, f) < 0)
-		return -1;
-	return hashtable_add(&s->asked, hash_question(identifier, true)) < 0 ? refuse_memory(f) : 0;
+	const uint64_t hash = hash_question(identifier);
+	return has(&s->asked_here, hash) && (!asks_hubs || has(&s->asked_hubs, hash));
 }
 
-static void add_question(struct lookup *l, const char *identifier)
+bool event_set_has_asked_hubs(const struct event_set *s, const char *identifier)
 {
-	if (l->rc < 0 || l->values.count == LOOKUP_LIST_MAX
-	    || was_asked(l->set, identifier, l->asks_hubs))
-		return;
-	l->rc = hashtable_add(&l->set->asked, hash_question(identifier, l->asks_hubs)) < 0
-			? refuse_memory(l->fault)
-			: fields_add(&l->values, "", identifier, l->fault);
+	return has(&s->asked_hubs, hash_question(identifier));
 }
 
-static void add_value(void *lookup, const struct ident *id)
+bool event_set_has_answers(const struct event_set *s)
 {
-	add_question(lookup, id->value);
+	return s->asked_here.count > 0;
 }
 
-static int send_lookup(struct lookup *l)
+void event_set_outdate(struct event_set *s)
 {
-	char *list[LOOKUP_LIST_MAX];
+	hashtable_clear(&s->asked_here);
+}
+
+static int send_lookup(struct event_set *s, const struct query_request *request, struct fault *f)
+{
 	struct query q;
-	for (unsigned i = 0; i < l->values.count; i++)
-		list[i] = l->values.at[i].value;
-	int rc = query_run(&q,
-			   &(struct query_request){ .client = l->client,
-						    .list = list,
-						    .count = l->values.count,
-						    .is_local = !l->asks_hubs },
-			   l->fault);
+	int rc = query_run(&q, request, f);
+	s->awaits_admission = rc < 0 && query_awaits_admission(&q, f);
 	if (rc == 0)
-		rc = add_recorded(l->set, &q.view, l->fault);
+		rc = add_recorded(s, &q.view, f);
 	query_clear(&q);
-	fields_clear(&l->values);
-	return rc;
-}
-
-/* Unsent events may link the identifier to others, of which tracd knows nothing yet. */
-static void add_linked(struct lookup *l, const char *identifier)
-{
-	struct history h;
-	l->rc = event_set_collect(l->set, identifier, EVENT_SET_ALL, &h, l->fault);
-	add_question(l, identifier);
-	for (unsigned k = 0; k < h.count; k++) {
-		if (h.input[k].index >= INDEX_PENDING)
-			event_idents(h.input[k].event, add_value, l);
+	if (rc < 0) {
+		hashtable_clear(&s->asked_here);
+		hashtable_clear(&s->asked_hubs);
 	}
-	history_clear(&h);
+	return rc;
 }
 
 int event_set_look_up(struct event_set *s, struct client *c, char *const *identifier,
 		      unsigned count, bool asks_hubs, struct fault *f)
 {
-	struct lookup l = { .set = s, .client = c, .asks_hubs = asks_hubs, .fault = f };
-	for (unsigned i = 0; l.rc == 0 && i < count; i++) {
-		if (i == 0 || strcmp(identifier[i], identifier[i - 1]) != 0)
-			add_linked(&l, identifier[i]);
-		const bool is_full = l.values.count + LOOKUP_IDENTIFIERS_MAX > LOOKUP_LIST_MAX;
-		if (l.rc == 0 && l.values.count && (is_full || i + 1 == count))
-			l.rc = send_lookup(&l);
+	char *list[BATCH_ROWS];
+	struct query_request q = { .client = c, .list = list, .is_local = true };
+	for (unsigned i = 0; i < count; i++) {
+		const uint64_t hash = hash_question(identifier[i]);
+		const bool needs_hubs = asks_hubs && !has(&s->asked_hubs, hash);
+		if (needs_hubs || !has(&s->asked_here, hash)) {
+			list[q.count++] = identifier[i];
+			hashtable_add(&s->asked_here, hash);
+		}
+		if (needs_hubs) {
+			q.is_local = false;
+			hashtable_add(&s->asked_hubs, hash);
+		}
+		if (q.count == BATCH_ROWS || (q.count && i + 1 == count)) {
+			if (send_lookup(s, &q, f) < 0)
+				return -1;
+			q.count = 0;
+			q.is_local = true;
+		}
 	}
-	if (l.rc < 0)
-		hashtable_clear(&s->asked);
-	fields_clear(&l.values);
-	return l.rc;
+	return 0;
 }

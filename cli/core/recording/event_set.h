@@ -11,8 +11,6 @@
 #include "proto/bundle/member_log.h"
 #include "proto/history/history.h"
 
-struct view;
-
 #define EVENT_SET_ALL UINT32_MAX
 
 /* A zeroed set is empty. */
@@ -22,28 +20,41 @@ struct event_set {
 	struct buffer key_items;    /* the item of each key in by_key, as uint32_t */
 	struct fields authors;      /* Histories point to these names, also while the set grows. */
 	struct member_log *members; /* of the last lookup, or NULL */
-	struct hashtable asked;     /* the identifiers that were looked up */
+	struct reach reach;         /* of the last lookup */
+	bool awaits_admission;      /* That is why the last lookup has failed. */
+	/* The identifiers for which the set has the events of this node, and those of the hubs. */
+	struct hashtable asked_here, asked_hubs;
 	uint32_t unsent_count;
 	uint32_t search; /* marks the items that the current search has found */
 };
 
 void event_set_clear(struct event_set *s);
+/* Empties the set, but keeps the authors, to which earlier histories point. */
+void event_set_reset(struct event_set *s);
 /* Adds an event that `member` is about to record. Its index is INDEX_PENDING plus its number,
  * which is s->unsent_count. */
-int event_set_add_unsent(struct event_set *s, struct span event, const char *member,
+int event_set_add_unsent(struct event_set *s, const Trac__Event *e, const char *member,
 			 struct fault *f);
 /* Removes the unsent events from that number on. */
 void event_set_drop_unsent(struct event_set *s, uint32_t first);
+/* Takes one unsent event out of all histories. The others keep their numbers. */
+void event_set_hide(struct event_set *s, const uint8_t id[EVENT_ID_SIZE], uint32_t number);
+/* Visits the unsent events below that number that name a request, in their order. */
+void event_set_each_step(const struct event_set *s, const char *code, uint32_t limit,
+			 void (*visit)(void *ctx, const Trac__Event *e), void *ctx);
 /* Returns the first unsent event with that id and a number below `limit`, or an empty span. */
 struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE],
 				  uint32_t limit);
-/* Adds the result of a lookup of one identifier for which the hubs were asked. */
-int event_set_add_answer(struct event_set *s, const char *identifier, const struct view *v,
-			 struct fault *f);
-/* Adds the recorded events of these identifiers and of those that the set links to them. With
- * `asks_hubs`, the events that only other nodes hold are included. Nothing is asked twice. */
+/* Adds the recorded events of these identifiers. With `asks_hubs`, the events that only other
+ * nodes hold are included. Nothing is asked twice. */
 int event_set_look_up(struct event_set *s, struct client *c, char *const *identifier,
 		      unsigned count, bool asks_hubs, struct fault *f);
+/* Returns true if such a lookup would ask nothing. */
+bool event_set_has_asked(const struct event_set *s, const char *identifier, bool asks_hubs);
+bool event_set_has_asked_hubs(const struct event_set *s, const char *identifier);
+bool event_set_has_answers(const struct event_set *s);
+/* Has this node asked again, because it has recorded more events. */
+void event_set_outdate(struct event_set *s);
 
 /* Finds the events of one identifier. Unsent events count if their number is below `limit`.
  * history_clear() is due also after a failure. */
@@ -52,9 +63,6 @@ int event_set_collect(struct event_set *s, const char *identifier, uint32_t limi
 /* The same, and computes the history. */
 int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
 		   struct fault *f);
-/* Returns true if more than `most` events of the set mention the identifier. It opens none. */
-bool event_set_exceeds(const struct event_set *s, const char *identifier, unsigned most);
-
 /* The same for one event, its corrections, and the event that it corrects. */
 int event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
 			 struct history *out, struct fault *f);

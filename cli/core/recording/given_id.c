@@ -20,11 +20,6 @@ static int load_secret(struct batch *b, struct fault *f)
 	memcpy(made.way[0], hash.b, EVENT_ID_SIZE);
 	if (made_id_ask(&b->client, &made, b->queue->id_secret, f) < 0)
 		return -1;
-	if (memcmp(b->queue->id_secret, made.way[0], EVENT_ID_SIZE) == 0)
-		return fault_set(f, FAULT_UNAVAILABLE,
-				 "this event's id is free text, but the running tracd is an old "
-				 "version that accepts only hexadecimal ids. Restart tracd so that "
-				 "the upgraded version runs");
 	b->queue->has_id_secret = true;
 	return 0;
 }
@@ -51,9 +46,48 @@ static bool is_earlier_event(struct batch *b, const uint8_t id[EVENT_ID_SIZE])
 	       || made_id_is_recorded(&b->client, id);
 }
 
+void given_id_expect(struct batch *b, const struct field *one)
+{
+	if (!given_id_is_citing(one->name) || !strcmp(one->name, "target"))
+		return;
+	for (const char *at = one->value; *at; at += strspn(at, ",")) {
+		const size_t size = strcspn(at, ",");
+		if (size < REFERENCE_MAX && memchr(at, '/', size))
+			json_object_setn_new(b->queue->references, at, size, json_null());
+		at += size;
+	}
+}
+
+void given_id_read_expected(struct batch *b)
+{
+	json_t *all = b->queue->references;
+	char *list[LOOKUP_LIST_MAX], hex[2 * EVENT_ID_SIZE + 1];
+	struct query_request request = { .client = &b->client, .list = list };
+	struct fault ignored; /* Each reference is then looked up alone, which reports the error. */
+	struct query q;
+	for (void *at = json_object_iter(all); at && request.count < LOOKUP_LIST_MAX;
+	     at = json_object_iter_next(all, at))
+		list[request.count++] = (char *)json_object_iter_key(at);
+	if (!request.count)
+		return;
+	const int rc = query_run(&q, &request, &ignored);
+	for (unsigned i = 0; rc == 0 && i < request.count; i++) {
+		const struct life_line *line = known_entry(&q.view, list[i]);
+		if (!line || line->input->event->id.len != EVENT_ID_SIZE
+		    || !strcmp(line->input->author, b->member))
+			continue;
+		hex_write(hex, line->input->event->id.data, EVENT_ID_SIZE);
+		json_object_set_new(all, list[i], json_string(hex));
+	}
+	query_clear(&q);
+}
+
 int given_id_of_reference(struct batch *b, const char *field, const char *reference,
 			  uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
+	const char *known = json_string_value(json_object_get(b->queue->references, reference));
+	if (known && strcmp(field, "target") != 0)
+		return hex_read(id, EVENT_ID_SIZE, known);
 	struct query q;
 	int rc = query_run(&q, &(struct query_request){ .client = &b->client, .text = reference },
 			   f);

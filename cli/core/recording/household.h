@@ -8,16 +8,10 @@
 
 #include "cli/core/recording/recording.h"
 
-/* Whether such an event may be about a household: a hand-over, a return, a training. */
-bool household_may(const struct fields *l);
 /* What the device is called here; NULL: the event is about none. */
 const char *household_device(const struct fields *l);
 /* Returns the time for the next event of a device. After an event about a household, it waits a few
  * milliseconds. */
 int64_t household_next_ms(struct batch *b, const struct fields *l, int64_t now_ms);
-/* Looks at the event as it was tried, behind those that wait, and sets in d what it is to say
- * instead. Returns 1; 0: it is about no household, and stays; or -1. */
-int household_hide(struct batch *b, const struct fields *l, struct span tried, struct defaults *d,
-		   struct fault *f);
 
 #endif

@@ -2,104 +2,143 @@
 #ifndef TRAC_RECORDING_INTERNAL_H
 #define TRAC_RECORDING_INTERNAL_H
 
-#include "cli/core/recording/amounts.h"
 #include "cli/core/recording/event_set.h"
 #include "cli/core/recording/recording.h"
 
-struct queued_event {
-	size_t end;    /* its end in the bytes of the queue */
-	unsigned line; /* its position in the input, or 0 */
-	uint8_t given; /* the field of AppendRequest */
-	bool has_agreement;
-	bool continues, knows_old_disk; /* see struct event_annex */
-	unsigned private_data;          /* its number in the queue, from 1, or 0 if it has none */
-	const struct kind *kind;
-	char request[REQUEST_CODE_SIZE]; /* the code of the request that it names, or "" */
-	Trac__Event *opened;             /* during batch_admit(), if the event needs a history */
-	bool is_retry;                   /* An earlier event has its id. */
-	bool misses_indicator; /* The hand-over would count in I03 if the device were declared. */
+/* What the rules have found about one event. */
+struct finding {
 	struct warnings warnings;
+	uint64_t inherited;    /* the warnings that the event which it replaces had too */
+	bool is_retry;         /* An earlier event has its id. */
+	bool misses_indicator; /* The hand-over would count in I03 if the device were declared. */
+	const char *reason;    /* the word for a return that would fit the history, or NULL */
 	char nearest[3 * (MEMBER_NAME_MAX + 2)]; /* the members that an unknown addressee may be */
-	/* A strict batch accepts the event despite these warnings. */
-	bool is_tolerated[WARNING_COUNT];
-	char similar[TEXT_MAX + 1]; /* the device that a number without an arrival may mean */
+	char similar[TEXT_MAX + 1]; /* the number that was probably meant for the device */
 	char owner[TEXT_MAX + 1];   /* the other device in which its disk is recorded */
-	enum misfit misfit;
-	unsigned details; /* of a misfit: the events of its action that precede it */
-	bool is_acknowledged;
-	uint64_t index; /* in the log, once it is acknowledged */
+};
+
+struct queued_event {
+	Trac__Event *event; /* owned */
+	const struct kind *kind;
+	unsigned line;            /* its position in the input, or 0 */
+	uint8_t given;            /* the field of AppendRequest */
+	struct event_annex annex; /* It owns its private data. */
+	struct finding *found;    /* owned; NULL until the event is judged */
+	bool is_refused;
 };
 
 struct batch_queue {
-	struct buffer bytes;
 	struct queued_event event[BATCH_EVENTS];
 	uint8_t id[BATCH_EVENTS][EVENT_ID_SIZE];
 	struct made_id made[BATCH_EVENTS]; /* the hashes of the ids that tracd has yet to derive */
-	struct buffer private_data;        /* an array of struct private_data */
-	struct event_set events;           /* In a dry run, it keeps all events that were sent. */
-	uint32_t first_unsent;             /* the number of the first waiting event in that set */
-	uint32_t tried;                    /* its value when the request was admitted */
+	size_t size;                       /* of the waiting events and their private data */
 	unsigned identified;               /* This many waiting events have their final ids. */
-	uint64_t size_before;              /* the size of the log when the batch was opened */
-	unsigned texts_before;             /* the number of private texts at that time */
-	struct private_db *private_db;     /* It stays open, because opening it is slow. */
-	struct fields cited;               /* the references of batch_cite() */
-	json_t *effects;                   /* those of the waiting events */
+	struct fault refusal;              /* It ends the batch unless it is FAULT_NONE. */
+	unsigned refused_at;               /* the first event that this refusal holds back */
+	struct fields new_names;           /* the codes that the waiting events have created */
+
+	struct event_set events; /* In a dry run, it keeps all events that were sent. */
+	uint32_t first_unsent;   /* the number of the first waiting event in that set */
+	unsigned looked_up;      /* The set has the histories of this many waiting events. */
+	json_t *expected;        /* the announced identifiers, as the keys of an object */
+	json_t *references;      /* the announced citations, each with its id once that is known */
+	json_t *dependencies;    /* see batch_depend_on() */
+	uint64_t size_read;      /* the size of the log before the histories were read */
+	int lock;                /* a descriptor, or -1 */
+
+	uint64_t size_before;          /* the size of the log when the batch was opened */
+	unsigned texts_before;         /* the number of private texts at that time */
+	struct private_db *private_db; /* It stays open, because opening it is slow. */
+	struct fields cited;           /* the references of batch_cite() */
+	json_t *effects;               /* those of the waiting events */
 	bool has_id_secret;
 	uint8_t id_secret[EVENT_ID_SIZE];
 	char agreement[TEXT_MAX + 1]; /* the last one that was added to the menus */
-	struct amounts amounts;
-	struct buffer busy_devices; /* see household_next_ms() */
-	unsigned sends, suggestions;
+	struct buffer busy_devices;   /* see household_next_ms() */
+	unsigned suggestions;
 };
+
+/* --- batch.c --- */
+
+/* Asks tracd for the size of the log, and for the name and the epoch of this node. */
+int batch_read_status(struct batch *b, uint64_t *size, struct fault *f);
 
 /* --- queue.c --- */
 
-/* Returns the offset of a waiting event in the bytes of the queue. */
-size_t batch_offset(const struct batch *b, unsigned position);
-/* Returns the position of a waiting event, or b->count. */
+/* Returns the position of a waiting event that is not refused, or b->count. */
 unsigned batch_find(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
-/* Returns the body of a waiting correction, or NULL for another event. */
+/* Returns the body of a waiting correction that is not refused, or NULL for another event. */
 Trac__Corrected *batch_correction(const struct batch *b, unsigned position);
+/* Returns the waiting correction that names this event as its replacement, or NULL. */
+const Trac__Corrected *batch_find_replacing(const struct batch *b, const Trac__Event *e);
 /* Returns true if a waiting correction has that target. */
 bool batch_corrects(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
 /* The same for a correction without a replacement. */
 bool batch_withdraws(const struct batch *b, const uint8_t id[EVENT_ID_SIZE]);
+/* Returns what the rules have found about a waiting event, which is empty at first. */
+struct finding *batch_finding(const struct batch *b, unsigned position);
+/* Returns the position after the last event of the same action or row. */
+unsigned batch_action_end(const struct batch *b, unsigned position);
+/* Removes the refused events, and the first `sent` ones. */
+void batch_compact(struct batch *b, unsigned sent);
+/* Returns a copy that unpack_free() frees, or NULL if the event is invalid. */
+Trac__Event *event_copy(const Trac__Event *e, struct fault *f);
 
-/* Returns the position of the first event of the action to which a waiting event belongs. */
-unsigned batch_action_start(const struct batch *b, unsigned position);
-/* Returns the private data of a waiting event, or NULL. */
-const struct private_data *batch_private_data(const struct batch *b, unsigned position);
+/* --- build.c --- */
 
-/* --- waiting.c --- */
+/* Deletes from the address book the names that no event needs, from that new one on. */
+void names_discard(struct batch *b, unsigned first);
+/* Keeps the new names, because their events are sent. */
+void names_keep(struct batch *b);
+
+/* --- histories.c and resolve.c --- */
 
 /* Writes the ids that tracd derives into the waiting events. */
-int waiting_derive_ids(struct batch *b, struct fault *f);
-/* Adds the first `count` waiting events to the queue's set, unless it has them. */
-int waiting_index(struct batch *b, unsigned count, struct fault *f);
-/* Removes the waiting events from that set, because some have changed or gone. */
-void waiting_unindex(struct batch *b);
-/* Notes that the waiting events are about to be sent. Only a dry run keeps them in the set. */
-void waiting_settle(struct batch *b);
-/* Computes the history to which an identifier leads, once the waiting events are recorded. */
-int waiting_look_up(struct batch *b, const char *device, struct history *h, struct fault *f);
+int batch_derive_ids(struct batch *b, struct fault *f);
+/* Adds the recorded events of the waiting ones to the queue's set, and those of `identifier`
+ * unless it is NULL. */
+int histories_read(struct batch *b, const char *identifier, bool asks_hubs, struct fault *f);
+/* Resolves the devices of the first `count` waiting events, and adds these to the set. */
+int histories_add_waiting(struct batch *b, unsigned count, struct fault *f);
+/* Removes the waiting events from the set, because some have changed or gone. */
+void histories_drop_waiting(struct batch *b);
+/* Notes that the log has grown, so that this node is asked again. */
+void histories_outdate(struct batch *b);
+/* Notes that no event waits any more. Only a dry run keeps them in the set. */
+void histories_settle(struct batch *b);
+/* Collects the events of an identifier, with the waiting ones. */
+int histories_collect(struct batch *b, const char *identifier, bool asks_hubs, struct history *h,
+		      struct fault *f);
+/* Returns true if a failed lookup only means that this node cannot answer yet. It still records. */
+bool lookup_is_unavailable(const struct batch *b, const struct fault *f);
+/* Returns the identifier by which the device of an event is looked up, or NULL. */
+char *event_lookup_key(const Trac__Event *e);
+/* Gives a waiting event the identifiers of the device that its only identifier finds. */
+int resolve_device(struct batch *b, struct queued_event *one, struct fault *f);
+
+/* --- lock.c --- */
+
+void batch_unlock(struct batch *b);
+/* Fails with batch_overtaken: see batch_depend_on(). */
+int dependencies_check(struct batch *b, struct fault *f);
 
 /* --- append_request.c --- */
 
-/* Sends the waiting events once, after `resent` events of a dry run. Returns the reply, or NULL. */
-Trac__Reply *append_request_send(struct batch *b, const ProtobufCBinaryData *earlier,
-				 unsigned resent, struct fault *f);
+/* Sends the waiting events, and sets *accepted to the number of those on disk. */
+int append_request_send(struct batch *b, unsigned *accepted, struct fault *f);
 
-/* --- admit.c --- */
+/* --- rules.c and report.c --- */
 
-struct refusal {
-	unsigned position;    /* the first event that is refused, or the size of the batch */
-	unsigned replacement; /* the event that it names as a replacement, or that size */
-	unsigned allowed;     /* the number of events before it that may be sent */
-	struct fault why;
-};
-/* Applies the rules to the waiting events. No event is sent without this call. */
-int batch_admit(struct batch *b, struct refusal *out, struct fault *f);
+/* Judges the waiting events, and refuses those that break a rule. No event is sent without this
+ * call. Without `has_histories`, the events only get a warning that they were not checked. */
+int rules_apply(struct batch *b, bool has_histories, struct fault *f);
+/* Returns true if the event is signed only when this warning, which it has, is confirmed. */
+bool rule_needs_confirmation(const struct queued_event *one, enum warning w);
+/* Returns the command that the user has probably meant, or NULL. */
+json_t *rule_advise(const struct queued_event *one, enum warning w);
+/* Adds the warnings of a waiting event to the result. `index` is its place among all events of the
+ * batch. The observer is not told of a refused event, because its refusal has the reasons. */
+void report_warnings(struct batch *b, unsigned position, uint64_t index, bool is_refused);
 
 /* --- identifiers.c --- */
 
@@ -135,12 +174,12 @@ bool events_share_device(const Trac__Event *a, const Trac__Event *b);
 
 /* Checks the waiting corrections, and redirects each to the current version of its target. It adds
  * all waiting events to the queue's set. */
-int corrections_admit(struct batch *b, struct refusal *out, struct fault *f);
+int corrections_judge(struct batch *b, struct fault *f);
 
 /* --- effects.c and claims.c --- */
 
-/* Finds the effects of the first `count` waiting events, which are in the queue's set. */
-int effects_find(struct batch *b, unsigned count, struct fault *f);
+/* Finds the effects of the waiting events, which are in the queue's set. */
+int effects_find(struct batch *b, struct fault *f);
 /* Moves these effects to the result, once the events are acknowledged. */
 void effects_report(struct batch *b);
 
@@ -165,52 +204,49 @@ void claims_clear(struct lost_claims *lost);
 int requests_check_restored(const struct batch *b, const struct history *before,
 			    const struct history *after, struct fault *f);
 bool event_is_delivery_error(const Trac__Event *e);
-/* Warns of each waiting hand-over whose request another device has met. */
-void requests_find_warnings(struct batch *b);
+/* Warns if a waiting event breaks a promise. `before` is its device until then, or NULL. */
+int requests_judge(struct batch *b, unsigned position, const struct life *before, struct fault *f);
 
-/* --- batch_warnings.c and warning.c --- */
+/* --- judge.c, warning.c and repetition.c --- */
 
-/* Returns the identifier by which the device of an event is looked up, or NULL. */
-char *event_lookup_key(const Trac__Event *e);
-/* Returns true if a failed lookup only means that this node cannot answer yet. It still records. */
-bool lookup_is_unavailable(const struct batch *b, const struct fault *f);
-/* Finds the warnings of the opened events. Each is judged by what precedes it in time, among the
- * recorded events and those that were added before it. */
-int batch_find_warnings(struct batch *b, struct fault *f);
-bool batch_is_confirmed(const struct batch *b, enum warning w);
-/* Reports the warnings of the waiting event at that position. `index` is its place among all events
- * of the batch. */
-void batch_report_warnings(struct batch *b, unsigned position, uint64_t index);
+/* Returns true if events of this kind are compared with the history of their device. */
+bool kind_is_judged(const struct kind *k);
+/* Finds the warnings of a waiting event, by what precedes it in time among the recorded events and
+ * those that were added before it. */
+int judge_event(struct batch *b, unsigned position, struct fault *f);
+/* Returns the word for the usual reason why such a device comes back, or NULL if it cannot. */
+const char *status_usual_return(const struct device_status *s);
 /* Returns true if this line is a departure, and the device leaves again without having come
  * back. */
 bool warnings_leaves_again(const struct life *l, const struct life_line *line);
-/* Returns true if an event of this kind can contradict another member's record. */
-bool warnings_may_dispute(const struct kind *k);
+/* Warns of an arrival of a device that should come back instead, after its first `count` lines.
+ * Returns the reason of such a return, or NULL. */
+const char *warnings_add_still_away(struct warnings *w, const struct life *l, unsigned count,
+				    const char *member, const Trac__Event *e);
+/* Returns true if an event of this kind needs an arrival that the device lacks. `own` is the line
+ * of that event. Both pointers may be NULL. */
+bool warnings_lacks_arrival(const struct life *l, const struct life_line *own, const char *member,
+			    const struct kind *k);
+extern const char warning_not_arrived[], warning_not_checked[];
 /* Adds the warnings that follow from the notes of the new event in the history. */
 void warnings_add_disputes(struct warnings *w, unsigned notes);
-/* Adds a warning if the reason of a return is untrue for the status before it. */
-void warnings_add_reason(struct warnings *w, const struct device_status *device,
-			 Trac__ReturnReason reason);
+/* Adds a warning if the reason of a return is untrue for the status before it. Returns the true
+ * reason if that is known, or NULL. */
+const char *warnings_add_reason(struct warnings *w, const struct device_status *device,
+				Trac__ReturnReason reason);
 /* `broken` is the result of obligations_broken_by(). */
 void warnings_add_obligations(struct warnings *w, unsigned broken);
-
-/* --- misfit_warning.c --- */
-
-/* Sets the misfit of a waiting event. `input` is that event in `all`, or NULL. */
-void misfit_check(struct batch *b, unsigned position, const struct lives *all,
-		  const struct life_input *input);
-/* Returns the "advice" of a warning, which is a command, or NULL unless it is about a misfit. */
-json_t *misfit_advise(const struct batch *b, unsigned position, enum warning w);
-/* Passes the commands that correct the event to the observer. `advice` may be NULL. */
-void misfit_tell(const struct batch *b, unsigned position, enum warning w, const json_t *advice);
+/* Returns true if a waiting event repeats the latest action of its day. `l` may be NULL. */
+bool repetition_find(const struct batch *b, unsigned position, const struct lives *all,
+		     const struct life *l, const struct life_input *input);
 
 /* --- typed_numbers.c --- */
 
-/* Warns if a number of an opened event belongs to another device. `input` is that event in `h`. */
-void numbers_check_owners(const struct batch *b, struct queued_event *one, const struct history *h,
-			  const struct life_input *input);
-/* Warns of work on a device that has not arrived, and looks for a similar number. Call it last. */
-void numbers_check_arrival(struct batch *b, struct queued_event *one);
+/* Warns if a number of an event belongs to another device. `input` is that event in `h`. */
+void numbers_check_owners(const struct queued_event *one, const struct history *h,
+			  const struct life_input *input, struct finding *out);
+/* Looks for the device that a number without an arrival may mean. */
+void numbers_find_similar(struct batch *b, unsigned position);
 
 /* --- made_id.c and given_id.c --- */
 
@@ -219,6 +255,10 @@ int made_id_find(struct client *c, const uint8_t id[EVENT_ID_SIZE], uint64_t *in
 		 struct fault *f);
 /* Whether the fields, once resolved, have the id of a recorded event. */
 bool given_id_is_recorded(struct client *c, const struct fields *l);
+/* Announces the references in a field that cites the events of other members. */
+void given_id_expect(struct batch *b, const struct field *one);
+/* Looks them up together, while hubs may still be asked. */
+void given_id_read_expected(struct batch *b);
 /* Finds the id of the event with a reference such as "member/12". An error names `field`. */
 int given_id_of_reference(struct batch *b, const char *field, const char *reference,
 			  uint8_t id[EVENT_ID_SIZE], struct fault *f);

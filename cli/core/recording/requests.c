@@ -1,4 +1,4 @@
-/* One request for equipment is met by one device. */
+/* One request for equipment is met by one device, and a device is promised to one household. */
 #include <stdio.h>
 #include <string.h>
 
@@ -8,7 +8,8 @@
 #include "proto/event/check.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
-#include "proto/wire/unpack.h"
+#include "proto/redaction/name.h"
+#include "proto/redaction/recipient.h"
 #include "store/private/requests.h"
 
 /* Returns the request that an event meets, or NULL. */
@@ -40,103 +41,219 @@ bool event_is_delivery_error(const Trac__Event *e)
 	       && e->returned->reason == TRAC__RETURN_REASON__DELIVERY_ERROR;
 }
 
-/* Returns true if an earlier hand-over is of another device, and counts after this batch. */
-static bool is_rival(const struct batch *b, const Trac__Event *e, const uint8_t id[EVENT_ID_SIZE],
-		     const char *device)
+/* --- promises --- */
+
+const struct life_input *request_find_promise(const struct life *l)
 {
+	const uint64_t kinds = EVENT_KIND(RESERVED) | EVENT_KIND(MADE_AVAILABLE)
+			       | EVENT_KIND(TRANSFER_SENT);
+	const struct life_line *last = l ? life_find_last(l, l->cycle_count - 1, kinds) : NULL;
+	const Trac__Event *e = last ? last->input->event : NULL;
+	if (!e || e->id.len != EVENT_ID_SIZE || e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT)
+		return NULL;
+	if (e->body_case == TRAC__EVENT__BODY_RESERVED)
+		return e->reserved->cancelled || state_has_left(l->state) ? NULL : last->input;
+	return l->state == STATE_DISTRIBUTED ? last->input : NULL;
+}
+
+bool request_has_device(const struct request *r)
+{
+	return r->last.state == REQUEST_RESERVED || r->last.state == REQUEST_WITH_PARTNER;
+}
+
+bool request_is_promised(const struct request *r, const struct life *l)
+{
+	const struct life_input *promise = request_find_promise(l);
+	return request_has_device(r) && promise
+	       && memcmp(promise->event->id.data, r->last.event, EVENT_ID_SIZE) == 0;
+}
+
+/* Does for an unsent event what tracd will do when it records that event. */
+static void add_step(void *request, const Trac__Event *e)
+{
+	struct request *r = request;
+	char code[REQUEST_CODE_SIZE];
+	struct request_step step;
+	const char *need = request_read_step(e, &step);
+	if (!need)
+		return;
+	request_code(need, code);
+	if (strcmp(code, r->code) != 0 || !(step.device_type || r->first.device_type))
+		return;
+	request_apply_step(r, &step);
+	if (!memcmp(r->last.event, step.event, EVENT_ID_SIZE))
+		snprintf(r->device, sizeof r->device, "%s", event_device(e) ? event_device(e) : "");
+}
+
+/* Reads a request as it is after the first `count` waiting events. Returns 1, 0 if there is none,
+ * or -1. */
+static int read_request(struct batch *b, const char *need, unsigned count, struct request *out,
+			struct fault *f)
+{
+	char code[REQUEST_CODE_SIZE];
+	request_code(need, code);
+	const int found = b->queue->private_db ? requests_get(b->queue->private_db, code, out, f)
+					       : 0;
+	if (found <= 0)
+		*out = (struct request){ 0 };
+	memcpy(out->code, code, sizeof code);
+	event_set_each_step(&b->queue->events, code, b->queue->first_unsent + count, add_step, out);
+	return found < 0 ? -1 : found || out->first.device_type;
+}
+
+static int find_promised(struct batch *b, const struct life *l, unsigned count, struct request *out,
+			 struct fault *f)
+{
+	const struct life_input *promise = request_find_promise(l);
+	const char *need = NULL;
+	struct request recorded;
+	int rc = 0;
+	if (promise && promise->index >= INDEX_PENDING)
+		need = request_read_step(promise->event, &(struct request_step){ 0 });
+	else if (promise && b->queue->private_db)
+		rc = requests_of_event(b->queue->private_db, promise->event->id.data, &recorded, f);
+	if (rc > 0 || need)
+		rc = read_request(b, need ? need : recorded.code, count, out, f);
+	if (rc > 0 && request_is_promised(out, l))
+		return 1;
+	*out = (struct request){ 0 };
+	return rc < 0 ? -1 : 0;
+}
+
+int batch_find_request(struct batch *b, const struct life *l, struct request *out, struct fault *f)
+{
+	return find_promised(b, l, b->count, out, f);
+}
+
+/* --- the rules --- */
+
+/* Writes the name that a reservation without a request has. */
+static void read_reserved_name(const struct batch *b, const struct life_input *promise,
+			       char out[TEXT_MAX + 1])
+{
+	const unsigned at = batch_find(b, promise->event->id.data);
+	const struct private_data *data = at < b->count ? b->queue->event[at].annex.private_data
+							: NULL;
+	struct placement placed = data ? data->placement : (struct placement){ 0 };
+	struct fault ignored; /* tracd reports an unreadable database. */
+	if (!data && b->queue->private_db)
+		placements_of_event(b->queue->private_db, promise->event->id.data, &placed,
+				    &ignored);
+	snprintf(out, TEXT_MAX + 1, "%s", placed.reserved_for);
+}
+
+/* Returns 1 if the device is promised to somebody else, 0 if not, or -1. `code` is that of the
+ * event's request, or "". A hand-over that names nobody keeps the promise. */
+static int breaks_promise(struct batch *b, unsigned position, const struct life *before,
+			  const char *code, struct fault *f)
+{
+	const Trac__Event *e = batch_event(b, position);
+	const struct life_input *promise = request_find_promise(before);
+	struct request r;
+	const int has_request = find_promised(b, before, position, &r, f);
+	if (has_request < 0 || !promise
+	    || (!has_request && promise->event->body_case != TRAC__EVENT__BODY_RESERVED))
+		return has_request;
+	if (e->body_case == TRAC__EVENT__BODY_RESERVED || (has_request && *code))
+		return strcmp(code, r.code) != 0;
+	if (!has_request)
+		read_reserved_name(b, promise, r.text[REQUEST_PERSON]);
+	const char *person = event_goes_to_intermediary(e) ? NULL : recipient_name(e);
+	return person && *r.text[REQUEST_PERSON]
+	       && !name_is_similar(r.text[REQUEST_PERSON], person);
+}
+
+/* Returns 1 if the device of a request is another one, and is still promised, 0 if not, or -1. */
+static int is_taken(struct batch *b, unsigned position, const struct life *before,
+		    struct request *r, struct fault *f)
+{
+	char *device = r->device;
+	struct history h = { 0 };
+	if (!request_has_device(r) || (before && life_is_meant(before, device)))
+		return 0;
+	struct event_set *set = &b->queue->events;
+	int rc = event_set_look_up(set, &b->client, &device, 1, false, f) < 0
+			 ? -1
+			 : event_set_fold(set, device, b->queue->first_unsent + position, &h, f);
+	if (rc == 0)
+		rc = request_is_promised(r, life_meant(&h.lives, device));
+	history_clear(&h);
+	return rc;
+}
+
+/* Returns true if another device has met the request, and that still counts after this batch. */
+static bool is_met(const struct batch *b, const struct life *before, const struct request *r)
+{
+	if (r->last.state != REQUEST_MET || (before && life_is_meant(before, r->device)))
+		return false;
 	for (unsigned i = 0; i < b->count; i++) {
-		const Trac__Event *other = b->queue->event[i].opened;
-		if (other && event_is_delivery_error(other) && names_device(other, device))
+		if (event_is_delivery_error(batch_event(b, i))
+		    && names_device(batch_event(b, i), r->device))
 			return false;
 	}
-	return !names_device(e, device) && !batch_corrects(b, id);
+	return !batch_corrects(b, r->last.event);
 }
 
-static bool is_met(const struct batch *b, unsigned position, const char *need)
+static int check_request(struct batch *b, unsigned position, const struct life *before,
+			 const char *need, struct fault *f)
 {
-	const struct batch_queue *q = b->queue;
-	const Trac__Event *e = q->event[position].opened;
-	char code[REQUEST_CODE_SIZE];
-	struct fault ignored; /* tracd reports an unreadable database. */
-	struct request r;
-	for (unsigned i = 0; i < position; i++) {
-		const char *earlier = met_request(q->event[i].opened);
-		if (earlier && !strcmp(earlier, need)
-		    && is_rival(b, e, q->id[i], event_device(q->event[i].opened)))
-			return true;
-	}
-	request_code(need, code);
-	return q->private_db && requests_get(q->private_db, code, &r, &ignored) > 0
-	       && r.last.state == REQUEST_MET && is_rival(b, e, r.last.event, r.device);
-}
-
-static bool names_request(const struct queued_event *one, unsigned tag, const char *code)
-{
-	return one->kind && one->kind->tag == tag && !strcmp(one->request, code);
-}
-
-/* Does for a waiting event what tracd will do when it records that event. */
-static void add_step(const struct batch *b, unsigned position, const char *code, struct request *r)
-{
-	struct fault ignored; /* The event was checked when it was added. */
-	struct request_step step;
-	Trac__Event *e = event_open(batch_event(b, position), &ignored);
-	const bool has_step = e && request_read_step(e, &step);
-	unpack_free(e);
-	if (has_step && !*r->code && step.device_type)
-		snprintf(r->code, sizeof r->code, "%s", code);
-	if (has_step && *r->code)
-		request_apply_step(r, &step);
-}
-
-int batch_find_request(struct batch *b, const char *need, struct request *out, struct fault *f)
-{
-	char code[REQUEST_CODE_SIZE];
-	struct private_db *db = private_open(b->client.home, PRIVATE_READ, f);
-	request_code(need, code);
-	const int found = db ? requests_get(db, code, out, f) : -1;
-	private_close(db);
-	if (found < 0 || waiting_derive_ids(b, f) < 0)
-		return -1;
-	if (!found)
-		*out = (struct request){ 0 };
-	for (unsigned i = 0; i < b->count; i++) {
-		if (!strcmp(b->queue->event[i].request, code))
-			add_step(b, i, code, out);
-	}
-	return *out->code != '\0';
-}
-
-static bool is_unknown(const struct batch *b, unsigned position, const char *need)
-{
-	char code[REQUEST_CODE_SIZE];
-	struct fault ignored; /* tracd reports an unreadable database. */
-	struct request r;
-	request_code(need, code);
+	const Trac__Event *e = batch_event(b, position);
+	const bool is_reservation = e->body_case == TRAC__EVENT__BODY_RESERVED;
+	const char **text = batch_finding(b, position)->warnings.text;
 	struct private_db *db = b->queue->private_db;
-	if (!db || requests_get(db, code, &r, &ignored) != 0
-	    || requests_are_checked(db, home_is_standalone(b->client.home), &ignored) <= 0)
-		return false;
-	const struct queued_event *one = b->queue->event;
-	while (position > 0
-	       && !names_request(&one[position - 1], TRAC__EVENT__BODY_NEED_REQUESTED, code))
-		position--;
-	return position == 0;
+	struct request r;
+	int rc = read_request(b, need, position, &r, f);
+	if (rc == 0 && met_request(e) && db
+	    && requests_are_checked(db, home_is_standalone(b->client.home), f) > 0)
+		text[WARNING_UNKNOWN_REQUEST] =
+			N_("this workshop has no such request, so none counts as met");
+	if (rc <= 0)
+		return rc;
+	if (is_reservation && r.last.state >= REQUEST_MET)
+		text[WARNING_REQUEST_MET] = N_("this request is closed");
+	else if (is_met(b, before, &r))
+		text[WARNING_REQUEST_MET] =
+			N_("another device has already met this request, which counts only once");
+	rc = is_taken(b, position, before, &r, f);
+	if (rc > 0)
+		text[WARNING_REQUEST_TAKEN] = N_("another device is promised for this request");
+	return rc < 0 ? -1 : 0;
 }
 
-void requests_find_warnings(struct batch *b)
+static bool makes_or_keeps_promise(const Trac__Event *e)
 {
-	for (unsigned i = 0; i < b->count; i++) {
-		struct queued_event *one = &b->queue->event[i];
-		const char *need = met_request(one->opened);
-		if (need && is_unknown(b, i, need))
-			one->warnings.text[WARNING_UNKNOWN_REQUEST] =
-				N_("this workshop has no such request, so none counts as met");
-		else if (need && is_met(b, i, need))
-			one->warnings.text[WARNING_REQUEST_MET] = N_(
-				"another device has already met this request, which counts only once");
-	}
+	if (e->body_case == TRAC__EVENT__BODY_RESERVED)
+		return !e->reserved->cancelled;
+	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && !e->made_available->to_owner
+	       && !e->made_available->exchange;
 }
+
+int requests_judge(struct batch *b, unsigned position, const struct life *before, struct fault *f)
+{
+	const Trac__Event *e = batch_event(b, position);
+	char code[REQUEST_CODE_SIZE] = "";
+	if (!makes_or_keeps_promise(e))
+		return 0;
+	const char *need = request_read_step(e, &(struct request_step){ 0 });
+	const Trac__Corrected *c = batch_find_replacing(b, e);
+	struct request earlier;
+	if (need)
+		request_code(need, code);
+	/* A correction that keeps the request of its original changes no promise. */
+	if (c
+	    && (!need
+		|| (b->queue->private_db
+		    && requests_of_event(b->queue->private_db, c->target.data, &earlier, f) > 0
+		    && !strcmp(earlier.code, code))))
+		return 0;
+	const int is_broken = c ? 0 : breaks_promise(b, position, before, code, f);
+	if (is_broken > 0)
+		batch_finding(b, position)->warnings.text[WARNING_RESERVED] =
+			N_("reserved for somebody else");
+	return is_broken < 0 ? -1 : need ? check_request(b, position, before, need, f) : 0;
+}
+
+/* --- corrections --- */
 
 /* Returns true if the device has that event, its original, or a copy that an edit has made. */
 static bool has_version(const struct life *l, const uint8_t event[EVENT_ID_SIZE])

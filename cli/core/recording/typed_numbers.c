@@ -5,6 +5,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/recording/internal.h"
 #include "cli/core/wording/sentences.h"
+#include "proto/event/wipe.h"
 
 /* A suggestion takes several requests, so a batch looks for only a few. */
 #define SUGGESTIONS_MAX 10
@@ -36,24 +37,26 @@ static const struct life *find_host(const struct history *h, const Trac__Event *
 	return &h->lives.life[last->device];
 }
 
-static void name_owner(struct queued_event *one, const struct life *l)
+static void name_owner(struct finding *found, const struct life *l)
 {
 	const int at = life_ident(l);
-	snprintf(one->owner, sizeof one->owner, "%s", at < 0 ? "" : l->ident[at].value);
+	snprintf(found->owner, sizeof found->owner, "%s", at < 0 ? "" : l->ident[at].value);
 }
 
-static void check_disk(struct queued_event *one, const struct history *before, const char *disk)
+/* The storage of a phone has the number of the phone. */
+static void check_disk(const Trac__Event *e, const struct history *before, const char *disk,
+		       struct finding *out)
 {
 	const struct life *device = life_meant(&before->lives, disk);
-	const struct life *host = find_host(before, one->opened, disk);
+	const struct life *host = find_host(before, e, disk);
 	if (device && !life_is_void(device)) {
-		one->warnings.text[WARNING_DEVICE_AS_DISK] =
-			N_("the disk's serial number is that of a device: check the disk's label");
-		one->is_tolerated[WARNING_DEVICE_AS_DISK] = is_named_by(device, one->opened);
+		if (!is_named_by(device, e) || !(event_cited_report(e) || life_is_phone(device)))
+			out->warnings.text[WARNING_DEVICE_AS_DISK] = N_(
+				"the disk's serial number is that of a device: check the disk's label");
 	} else if (host) {
-		one->warnings.text[WARNING_FOREIGN_DISK] =
+		out->warnings.text[WARNING_FOREIGN_DISK] =
 			N_("the disk is recorded in another device: check its serial number");
-		name_owner(one, host);
+		name_owner(out, host);
 	}
 }
 
@@ -71,8 +74,8 @@ static bool is_other_device(const struct life *l, const Trac__Event *e)
 	return has_number && l->state != STATE_ANNOUNCED && !life_is_void(l);
 }
 
-static void check_asset_tag(struct queued_event *one, const struct lives *before,
-			    const Trac__Identifier *tag)
+static void check_asset_tag(const Trac__Event *e, const struct lives *before,
+			    const Trac__Identifier *tag, struct finding *out)
 {
 	struct ident wanted;
 	ident_normalise(tag, &wanted);
@@ -80,8 +83,8 @@ static void check_asset_tag(struct queued_event *one, const struct lives *before
 		bool has_tag = false;
 		for (unsigned i = 0; i < l->ident_count; i++)
 			has_tag |= ident_same(&l->ident[i], &wanted);
-		if (has_tag && is_other_device(l, one->opened))
-			one->warnings.text[WARNING_FOREIGN_ASSET_TAG] = N_(
+		if (has_tag && is_other_device(l, e))
+			out->warnings.text[WARNING_FOREIGN_ASSET_TAG] = N_(
 				"the inventory number belongs to another device: check the sticker");
 	}
 }
@@ -95,31 +98,19 @@ static const Trac__Identifier *find_asset_tag(const Trac__Event *e)
 	return NULL;
 }
 
-/* The old version of a corrected event still holds its numbers. */
-static bool is_replacement(const struct batch *b, const Trac__Event *e)
+void numbers_check_owners(const struct queued_event *one, const struct history *h,
+			  const struct life_input *input, struct finding *out)
 {
-	for (unsigned i = 0; i < b->count; i++) {
-		const Trac__Corrected *c = batch_correction(b, i);
-		if (c && c->has_replacement
-		    && !memcmp(c->replacement.data, e->id.data, EVENT_ID_SIZE))
-			return true;
-	}
-	return false;
-}
-
-void numbers_check_owners(const struct batch *b, struct queued_event *one, const struct history *h,
-			  const struct life_input *input)
-{
-	const Trac__Medium *medium = brief_medium(one->opened);
+	const Trac__Medium *medium = brief_medium(one->event);
 	const char *disk = NULL;
 	if (medium)
 		disk = medium->serial ? medium->serial : medium->wwn;
-	const Trac__Identifier *tag = find_asset_tag(one->opened);
+	const Trac__Identifier *tag = find_asset_tag(one->event);
 	struct history before = { 0 };
 	/* A disk can be foreign only if its number leads to a device, or to a second history. */
 	if (disk && h->lives.count < 2 && !life_meant(&h->lives, disk))
 		disk = NULL;
-	if ((!disk && !tag) || !b->options.checks_numbers || is_replacement(b, one->opened))
+	if (!disk && !tag)
 		return;
 	/* A retry is judged without itself and its successors, like the first attempt. */
 	for (const struct life_input *other = h->input; other < h->input + h->count; other++) {
@@ -129,63 +120,46 @@ void numbers_check_owners(const struct batch *b, struct queued_event *one, const
 	}
 	history_compute(&before);
 	if (disk)
-		check_disk(one, &before, disk);
+		check_disk(one->event, &before, disk, out);
 	if (tag)
-		check_asset_tag(one, &before.lives, tag);
+		check_asset_tag(one->event, &before.lives, tag, out);
 	history_clear(&before);
 }
 
 /* --- numbers that never arrived --- */
 
-/* An arrival with a later date also confirms the number, if it was entered before. */
-static bool has_arrived(struct batch *b, const struct queued_event *one, const char *number)
+/* Only a device in stock can be the one that a tool has read. */
+static bool suggest(struct batch *b, unsigned position, char *number)
 {
-	struct history h;
-	struct fault ignored;
-	bool found = false;
-	event_set_fold(&b->queue->events, number,
-		       b->queue->first_unsent + (uint32_t)(one - b->queue->event), &h, &ignored);
-	for (const struct life *l = h.lives.life; l && l < h.lives.life + h.lives.count; l++)
-		found |= life_is_meant(l, number) && life_arrival(l, b->member);
-	history_clear(&h);
-	return found;
-}
-
-static bool suggest(struct batch *b, struct queued_event *one, char *number)
-{
+	const bool is_report = b->queue->event[position].annex.is_report;
+	struct finding *found = batch_finding(b, position);
+	struct history h = { 0 };
 	struct fault ignored; /* The warning then has no suggestion. */
-	if (event_set_look_up(&b->queue->events, &b->client, &number, 1, false, &ignored) < 0
-	    || !has_arrived(b, one, number))
-		return false;
-	snprintf(one->similar, sizeof one->similar, "%s", number);
-	return true;
-}
-
-static void find_similar(struct batch *b, struct queued_event *one, const char *number)
-{
-	struct mistakes mistakes;
-	if (b->queue->suggestions++ >= SUGGESTIONS_MAX)
-		return;
-	identifier_find_mistakes(&b->client, number, true, &mistakes);
-	for (unsigned i = 0; i < mistakes.count; i++) {
-		if (suggest(b, one, mistakes.value[i]))
-			return;
+	if (event_set_look_up(&b->queue->events, &b->client, &number, 1, false, &ignored) == 0)
+		event_set_fold(&b->queue->events, number, b->queue->first_unsent + position, &h,
+			       &ignored);
+	for (const struct life *l = h.lives.life; l && l < h.lives.life + h.lives.count; l++) {
+		if (life_is_meant(l, number) && life_arrival(l, b->member)
+		    && (!is_report || life_is_here(l)))
+			snprintf(found->similar, sizeof found->similar, "%s", number);
 	}
+	history_clear(&h);
+	return *found->similar;
 }
 
-void numbers_check_arrival(struct batch *b, struct queued_event *one)
+void numbers_find_similar(struct batch *b, unsigned position)
 {
-	const char *number = event_lookup_key(one->opened);
-	const char **text = one->warnings.text;
-	const bool is_work = kind_movement(one->kind) == MOVEMENT_WORK
-			     && !warnings_concern(one->kind) && one->opened->n_device;
-	const bool is_explained = text[WARNING_NOT_COUNTED] || text[WARNING_DISPUTED];
-	const bool is_unknown = one->misfit == MISFIT_UNKNOWN;
-	const bool is_checked = b->options.checks_numbers || (is_unknown && b->options.confirmed);
-	if (!is_checked || !(is_work || is_unknown || text[WARNING_NEVER_RECEIVED]) || is_explained
-	    || has_arrived(b, one, number))
-		return;
-	warnings_add_misfit(&one->warnings, MISFIT_UNKNOWN);
-	one->is_tolerated[WARNING_NOT_ARRIVED] = !is_unknown;
-	find_similar(b, one, number);
+	const struct queued_event *one = &b->queue->event[position];
+	const char *number = event_lookup_key(one->event);
+	struct mistakes mistakes = { 0 };
+	/* A tool makes no typing error, and the machines of a series differ in one character. */
+	if (one->annex.is_report)
+		identifier_find_look_alikes(&b->client, number, &mistakes);
+	else if (b->queue->suggestions++ < SUGGESTIONS_MAX)
+		identifier_find_mistakes(&b->client, number, true, &mistakes);
+	for (unsigned i = 0; i < mistakes.count && !suggest(b, position, mistakes.value[i]); i++)
+		continue;
+	if (one->annex.is_report && *one->found->similar)
+		one->found->warnings.text[WARNING_SIMILAR_NUMBER] =
+			N_("its number looks like that of a device in stock");
 }

@@ -4,52 +4,16 @@
 #include "cli/core/output/text.h"
 #include "cli/core/recording/internal.h"
 #include "cli/core/wording/erasure_text.h"
+#include "proto/event/fact.h"
+#include "proto/event/keys.h"
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
 
-const char *warning_code(enum warning w)
-{
-	static const char *const code[WARNING_COUNT] = {
-		[WARNING_ALREADY_GONE] = "already_gone",
-		[WARNING_HELD_ELSEWHERE] = "held_elsewhere",
-		[WARNING_NEVER_RECEIVED] = "never_received",
-		[WARNING_ALREADY_HERE] = "already_here",
-		[WARNING_NEVER_LEFT] = "never_left",
-		[WARNING_NOT_ERASED] = "not_erased",
-		[WARNING_BELOW_LEVEL] = "below_level",
-		[WARNING_LOCKED] = "locked",
-		[WARNING_NOT_WORKING] = "not_working",
-		[WARNING_LEAVES_AGAIN] = "leaves_again",
-		[WARNING_OVER_PRICE_CAP] = "over_price_cap",
-		[WARNING_WRONG_REASON] = "wrong_reason",
-		[WARNING_STILL_AWAY] = "still_away",
-		[WARNING_REPEATED] = "repeated",
-		[WARNING_NOT_REFURBISHED] = "not_refurbished",
-		[WARNING_OVER_VALUE_LIMIT] = "over_value_limit",
-		[WARNING_REQUEST_MET] = "request_met",
-		[WARNING_UNKNOWN_REQUEST] = "unknown_request",
-		[WARNING_UNKNOWN_EVENT] = "unknown_event",
-		[WARNING_ALREADY_UNDONE] = "already_undone",
-		[WARNING_UNRELATED_REPLACEMENT] = "unrelated_replacement",
-		[WARNING_NOT_COUNTED] = "not_counted",
-		[WARNING_DISPUTED] = "disputed",
-		[WARNING_REVOKED_RECIPIENT] = "revoked_recipient",
-		[WARNING_UNKNOWN_RECIPIENT] = "unknown_recipient",
-		[WARNING_OTHER_MAKER] = "other_maker",
-		[WARNING_AMBIGUOUS_DISK] = "ambiguous_disk",
-		[WARNING_OLD_DISK_UNKNOWN] = "old_disk_unknown",
-		[WARNING_STORAGE_REPAIRED] = "storage_repaired",
-		[WARNING_NOT_CHECKED] = "not_checked",
-		[WARNING_FOREIGN_DISK] = "foreign_disk",
-		[WARNING_DEVICE_AS_DISK] = "device_as_disk",
-		[WARNING_FOREIGN_ASSET_TAG] = "foreign_asset_tag",
-		[WARNING_NOT_ARRIVED] = "not_arrived",
-	};
-	return code[w];
-}
-
 const char warning_still_lost[] =
 	N_("recorded as lost or stolen: first take it back, with the reason \"found\"");
+const char warning_not_arrived[] = N_("has not arrived here");
+const char warning_not_checked[] =
+	N_("the device's history could not be read, so nothing was checked");
 
 bool warnings_concern(const struct kind *k)
 {
@@ -163,20 +127,87 @@ bool warnings_leaves_again(const struct life *l, const struct life_line *line)
 	return false;
 }
 
-bool warnings_may_dispute(const struct kind *k)
+/* The hand-overs of other workshops are ignored, because this one may be their partner or their
+ * borrower. */
+static const Trac__Event *find_hand_over(const struct life *l, unsigned count, const char *member)
 {
-	const enum movement movement = kind_movement(k);
-	return (movement != MOVEMENT_NONE && movement != MOVEMENT_OUTSIDE)
-	       || (k
-		   && (k->tag == TRAC__EVENT__BODY_IDENTITY_LINKED
-		       || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED));
+	for (const struct life_line *line = l->line + count; line-- > l->line;) {
+		if (!line_counts(line))
+			continue;
+		if (line->state != STATE_DISTRIBUTED)
+			break;
+		if (line->input->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
+			return strcmp(line->input->author, member) ? NULL : line->input->event;
+	}
+	return NULL;
 }
 
-void warnings_add_reason(struct warnings *w, const struct device_status *device,
-			 Trac__ReturnReason reason)
+/* A device that was given or sold is a new donation if it has a donor. */
+const char *warnings_add_still_away(struct warnings *w, const struct life *l, unsigned count,
+				    const char *member, const Trac__Event *e)
+{
+	const bool arrives = e->body_case == TRAC__EVENT__BODY_RECEIVED
+			     || e->body_case == TRAC__EVENT__BODY_COLLECTED;
+	const Trac__Event *left = arrives ? find_hand_over(l, count, member) : NULL;
+	const char **text = &w->text[WARNING_STILL_AWAY];
+	if (!left)
+		return NULL;
+	if (event_goes_to_intermediary(left))
+		*text = N_("still with a partner, so a new arrival may count it twice");
+	else if (left->made_available->mode == TRAC__MODE__LOAN)
+		*text = N_("still lent, so a new arrival may count it twice");
+	else if (left->made_available->mode == TRAC__MODE__RENTAL)
+		*text = N_("still rented out, so a new arrival may count it twice");
+	else if (e->received && !event_donor(e) && !event_donor_type(e)
+		 && !event_is_from_workshop(e))
+		*text = N_("still with its user, so an arrival without a donor may count it twice");
+	return status_usual_return(
+		&(struct device_status){ .state = STATE_DISTRIBUTED,
+					 .mode = left->made_available->mode,
+					 .recipient_type = left->made_available->recipient_type });
+}
+
+static bool has_other_event(const struct life *l, const struct life_line *own)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (line != own && line_stands(line)
+		    && line->input->event->body_case != TRAC__EVENT__BODY_CORRECTED)
+			return true;
+	}
+	return false;
+}
+
+/* A refusal at the door is the first event of its device, like an arrival. A training or a cost may
+ * be about any known device. */
+bool warnings_lacks_arrival(const struct life *l, const struct life_line *own, const char *member,
+			    const struct kind *k)
+{
+	if (kind_movement(k) == MOVEMENT_ARRIVAL || k->tag == TRAC__EVENT__BODY_INTAKE_REFUSED
+	    || k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED
+	    || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED
+	    || k->tag == TRAC__EVENT__BODY_IDENTITY_LINKED)
+		return false;
+	if (!l || !has_other_event(l, own))
+		return true;
+	return kind_movement(k) == MOVEMENT_WORK && !warnings_concern(k) && !life_arrival(l, member)
+	       && !life_find_last_by(l, ANY_CYCLE, EVENT_KIND(INTAKE_REFUSED), member);
+}
+
+void warnings_foresee(struct warnings *w, const struct life *l, const char *member,
+		      const struct kind *k)
+{
+	const Trac__Event without_values = { .body_case = k->tag };
+	if (!w->text[WARNING_NEVER_RECEIVED] && warnings_lacks_arrival(l, NULL, member, k))
+		w->text[WARNING_NOT_ARRIVED] = warning_not_arrived;
+	if (l)
+		warnings_add_still_away(w, l, l->line_count, member, &without_values);
+}
+
+const char *warnings_add_reason(struct warnings *w, const struct device_status *device,
+				Trac__ReturnReason reason)
 {
 	if (!reason || !state_has_left(device->state) || status_fits_return(device, reason))
-		return;
+		return NULL;
 	if (device->state == STATE_LOST)
 		w->text[WARNING_WRONG_REASON] =
 			N_("the device was lost or stolen, so the reason is \"found\"");
@@ -186,6 +217,7 @@ void warnings_add_reason(struct warnings *w, const struct device_status *device,
 	else
 		w->text[WARNING_WRONG_REASON] =
 			N_("this reason does not fit the way in which the device left");
+	return status_usual_return(device);
 }
 
 void warnings_add_disputes(struct warnings *w, unsigned notes)
@@ -194,7 +226,7 @@ void warnings_add_disputes(struct warnings *w, unsigned notes)
 	    && !w->text[WARNING_ALREADY_GONE])
 		w->text[WARNING_NOT_COUNTED] = N_(
 			"the event does not count, because another workshop had the device or the "
-			"disk: check the serial number, then run trac disputes");
+			"disk: check the serial number");
 	if (notes & NOTE_AMBIGUOUS)
 		w->text[WARNING_AMBIGUOUS_DISK] = N_(
 			"the event can mean several disks, so it counts for none: "
@@ -202,7 +234,7 @@ void warnings_add_disputes(struct warnings *w, unsigned notes)
 	if (notes & NOTE_DISPUTED)
 		w->text[WARNING_DISPUTED] = N_(
 			"another workshop has recorded this device or its disk, and no shipment: "
-			"check the serial number, then run trac disputes");
+			"check the serial number");
 }
 
 void warnings_add_obligations(struct warnings *w, unsigned broken)

@@ -12,31 +12,6 @@
 /* Further promised devices are looked up. */
 #define LISTED_MAX 5000
 
-const struct life_input *request_find_promise(const struct life *l)
-{
-	const uint64_t kinds = EVENT_KIND(RESERVED) | EVENT_KIND(MADE_AVAILABLE)
-			       | EVENT_KIND(TRANSFER_SENT);
-	const struct life_line *last = l ? life_find_last(l, l->cycle_count - 1, kinds) : NULL;
-	const Trac__Event *e = last ? last->input->event : NULL;
-	if (!e || e->id.len != EVENT_ID_SIZE || e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT)
-		return NULL;
-	if (e->body_case == TRAC__EVENT__BODY_RESERVED)
-		return e->reserved->cancelled || state_has_left(l->state) ? NULL : last->input;
-	return l->state == STATE_DISTRIBUTED ? last->input : NULL;
-}
-
-bool request_has_device(const struct request *r)
-{
-	return r->last.state == REQUEST_RESERVED || r->last.state == REQUEST_WITH_PARTNER;
-}
-
-bool request_is_promised(const struct request *r, const struct life *l)
-{
-	const struct life_input *promise = request_find_promise(l);
-	return request_has_device(r) && promise
-	       && memcmp(promise->event->id.data, r->last.event, EVENT_ID_SIZE) == 0;
-}
-
 int request_find_for_device(const char *home, const struct life *life, struct request *out,
 			    struct fault *f)
 {
@@ -56,6 +31,8 @@ int request_find_for_device(const char *home, const struct life *life, struct re
 /* The lists of reserved devices and of those with partners. They are much cheaper than lookups. */
 struct promised {
 	struct stock reserved, entrusted;
+	const struct request *all;
+	unsigned count;
 };
 
 static int list_promised(const char *home, Trac__DeviceView view, struct stock *out,
@@ -68,13 +45,23 @@ static int list_promised(const char *home, Trac__DeviceView view, struct stock *
 			 &(struct stock_query){ .filters = &filters, .most = LISTED_MAX }, f);
 }
 
-/* True unless the device is listed with the time of the request's last step. */
+static bool shares_device(const struct promised *p, const struct request *r)
+{
+	for (const struct request *other = p->all; other < p->all + p->count; other++) {
+		if (other != r && other->last.time_ms == r->last.time_ms
+		    && !strcmp(other->device, r->device))
+			return true;
+	}
+	return false;
+}
+
+/* True unless the device is listed with the time of the last step of this request alone. */
 static bool needs_lookup(const struct promised *p, const struct request *r)
 {
 	const struct stock *s = r->last.state == REQUEST_RESERVED ? &p->reserved : &p->entrusted;
 	for (unsigned i = 0; request_has_device(r) && i < s->count; i++) {
 		if (s->row[i].since_ms == r->last.time_ms && !strcmp(s->row[i].device, r->device))
-			return false;
+			return shares_device(p, r);
 	}
 	return request_has_device(r);
 }
@@ -84,12 +71,15 @@ static int verify_some(const char *home, const struct promised *p, struct reques
 		       unsigned count, struct fault *f)
 {
 	char *device[LOOKUP_LIST_MAX];
+	struct request *unsure[LOOKUP_LIST_MAX];
 	unsigned asked = 0;
 	struct client c;
 	struct query k;
 	for (unsigned i = 0; i < count; i++) {
-		if (needs_lookup(p, &at[i]))
-			device[asked++] = at[i].device;
+		if (!needs_lookup(p, &at[i]))
+			continue;
+		unsure[asked] = &at[i];
+		device[asked++] = at[i].device;
 	}
 	if (!asked)
 		return 0;
@@ -100,9 +90,9 @@ static int verify_some(const char *home, const struct promised *p, struct reques
 			  &(struct query_request){
 				  .client = &c, .list = device, .count = asked, .is_local = true },
 			  f);
-	for (struct request *r = at; rc == 0 && r < at + count; r++) {
-		if (needs_lookup(p, r)
-		    && !request_is_promised(r, life_meant(&k.view.lives, r->device))) {
+	for (unsigned i = 0; rc == 0 && i < asked; i++) {
+		struct request *r = unsure[i];
+		if (!request_is_promised(r, life_meant(&k.view.lives, r->device))) {
 			r->last = r->first;
 			r->device[0] = '\0';
 		}
@@ -114,7 +104,7 @@ static int verify_some(const char *home, const struct promised *p, struct reques
 
 int request_verify_devices(const char *home, struct request *at, unsigned count, struct fault *f)
 {
-	struct promised p = { 0 };
+	struct promised p = { .all = at, .count = count };
 	int rc = 0;
 	if (count > 1
 	    && (list_promised(home, TRAC__DEVICE_VIEW__VIEW_RESERVED, &p.reserved, f) < 0

@@ -122,8 +122,7 @@ static int make_event(const struct request *r, const struct fields *fields, stru
 	return 0;
 }
 
-int request_read(struct recording *r, const struct fields *fields, struct request *out,
-		 struct fault *f)
+int request_read(struct batch *r, const struct fields *fields, struct request *out, struct fault *f)
 {
 	struct fields event = { 0 };
 	*out = (struct request){ .first.public = TRAC__PUBLIC__PUBLIC_NOT_KNOWN };
@@ -134,9 +133,8 @@ int request_read(struct recording *r, const struct fields *fields, struct reques
 	if (!out->first.device_type)
 		return fault_set(f, FAULT_INPUT, "%1s: specify which type of device is requested",
 				 "device_type");
-	const int rc = make_event(out, fields, &event, f) < 0
-			       ? -1
-			       : recording_validate(&r->batch, &event, f);
+	const int rc = make_event(out, fields, &event, f) < 0 ? -1
+							      : recording_validate(r, &event, f);
 	fields_clear(&event);
 	return rc;
 }
@@ -181,18 +179,19 @@ static int store_texts(const char *home, const struct request *r, bool remove, s
 }
 
 /* The texts are stored first, so that no request is ever listed without its name. */
-static int send_request(struct recording *r, const struct request *request,
-			const struct fields *fields, struct fault *f)
+static int send_request(struct batch *r, const struct request *request, const struct fields *fields,
+			struct fault *f)
 {
-	const char *home = r->batch.client.home;
+	const char *home = r->client.home;
 	struct fields event = { 0 };
 	struct fault ignored; /* the caller reports the first failure */
-	if (batch_check_space(&r->batch, f) < 0 || store_texts(home, request, false, f) < 0)
+	if (batch_check_space(r, f) < 0 || store_texts(home, request, false, f) < 0)
 		return -1;
 	int rc = make_event(request, fields, &event, f);
-	if (rc == 0 && (rc = recording_add(r, &event, request->first.event, 0, f)) == 0)
-		rc = batch_send(&r->batch, f);
-	if (rc < 0 && !r->batch.result.unsure)
+	if (rc == 0
+	    && (rc = batch_add_typed(r, &event, defaults_with_id(request->first.event), 0, f)) == 0)
+		rc = batch_send(r, f);
+	if (rc < 0 && !r->result.unsure)
 		store_texts(home, request, true, &ignored);
 	fields_clear(&event);
 	return rc;
@@ -202,7 +201,7 @@ const char request_conflict[] = FAULT_WORDS(
 	"this prescriber's reference belongs to the request %s, which has other details. Give "
 	"the new request another reference, or edit that one");
 
-static int add_request(struct recording *r, const struct fields *fields, const char *key,
+static int add_request(struct batch *r, const struct fields *fields, const char *key,
 		       bool by_reference, char code[REQUEST_CODE_SIZE], struct fault *f)
 {
 	struct request request, known = { 0 };
@@ -210,12 +209,12 @@ static int add_request(struct recording *r, const struct fields *fields, const c
 	if (request_read(r, fields, &request, f) < 0)
 		return -1;
 	by_reference = by_reference && *request.text[REQUEST_REFERENCE];
-	if (choose_id(&r->batch, &request, key, by_reference, id, f) < 0)
+	if (choose_id(r, &request, key, by_reference, id, f) < 0)
 		return -1;
 	memcpy(request.code, "n-", sizeof "n-");
 	hex_write(request.code + 2, id + EVENT_ID_SIZE - CODE_BYTES, CODE_BYTES);
 	memcpy(code, request.code, REQUEST_CODE_SIZE);
-	struct private_db *db = private_open(r->batch.client.home, PRIVATE_READ, f);
+	struct private_db *db = private_open(r->client.home, PRIVATE_READ, f);
 	int is_known = db ? requests_have_event(db, id, f) : -1;
 	if (is_known > 0 && by_reference && requests_get(db, code, &known, f) < 0)
 		is_known = -1;
@@ -229,13 +228,13 @@ static int add_request(struct recording *r, const struct fields *fields, const c
 	return differs > 0 ? fault_set(f, FAULT_INPUT, request_conflict, code) : differs;
 }
 
-int request_add(struct recording *r, const struct fields *fields, const char *key,
+int request_add(struct batch *r, const struct fields *fields, const char *key,
 		char code[REQUEST_CODE_SIZE], struct fault *f)
 {
 	return add_request(r, fields, key, true, code, f);
 }
 
-int request_add_further(struct recording *r, const struct fields *fields, const char *key,
+int request_add_further(struct batch *r, const struct fields *fields, const char *key,
 			char code[REQUEST_CODE_SIZE], struct fault *f)
 {
 	return add_request(r, fields, key, false, code, f);
@@ -274,8 +273,8 @@ struct edited {
 	bool changes_event;
 };
 
-static int apply_changes(struct recording *r, const struct request *known,
-			 const struct fields *changes, struct edited *out, struct fault *f)
+static int apply_changes(struct batch *r, const struct request *known, const struct fields *changes,
+			 struct edited *out, struct fault *f)
 {
 	const struct request_step *old = &known->first, *new = &out->request.first;
 	const char *date = fields_value(changes, "date");
@@ -309,7 +308,7 @@ static bool is_same_text(const struct request *a, const struct request *b, enum 
 	return !strcmp(one, other);
 }
 
-int request_differs(struct recording *r, const struct request *known, const struct fields *changes,
+int request_differs(struct batch *r, const struct request *known, const struct fields *changes,
 		    struct fault *f)
 {
 	struct edited e = { 0 };
@@ -323,7 +322,7 @@ int request_differs(struct recording *r, const struct request *known, const stru
 }
 
 /* The new event has the code of the old one, so reservations and hand-overs still name it. */
-static int replace_event(struct recording *r, const struct request *known, const struct edited *e,
+static int replace_event(struct batch *r, const struct request *known, const struct edited *e,
 			 struct fault *f)
 {
 	uint8_t id[EVENT_ID_SIZE], correction[EVENT_ID_SIZE];
@@ -332,13 +331,13 @@ static int replace_event(struct recording *r, const struct request *known, const
 	random_event_id(clock_now_ms(), correction);
 	const uint8_t *earlier = known->first.event;
 	const bool is_added = make_event(&e->request, &e->fields, &event, f) == 0
-			      && recording_add(r, &event, id, 0, f) == 0
-			      && correction_add(&r->batch, correction, earlier, id, f) == 0;
+			      && batch_add_typed(r, &event, defaults_with_id(id), 0, f) == 0
+			      && correction_add(r, correction, earlier, id, f) == 0;
 	fields_clear(&event);
-	return is_added ? batch_send(&r->batch, f) : -1;
+	return is_added ? batch_send(r, f) : -1;
 }
 
-int request_edit(struct recording *r, const struct request *known, const struct fields *changes,
+int request_edit(struct batch *r, const struct request *known, const struct fields *changes,
 		 struct fault *f)
 {
 	struct edited e = { 0 };
@@ -351,7 +350,7 @@ int request_edit(struct recording *r, const struct request *known, const struct 
 	if (rc == 0 && e.changes_event)
 		rc = replace_event(r, known, &e, f);
 	fields_clear(&e.fields);
-	return rc < 0 ? -1 : store_texts(r->batch.client.home, &e.request, false, f);
+	return rc < 0 ? -1 : store_texts(r->client.home, &e.request, false, f);
 }
 
 int request_check_text(const char *field, const char *text, struct fault *f)
@@ -364,7 +363,7 @@ int request_check_text(const char *field, const char *text, struct fault *f)
 
 int request_retract(const char *home, const struct request *r, struct fault *f)
 {
-	struct recording *recording = calloc(1, sizeof *recording);
+	struct batch *recording = calloc(1, sizeof *recording);
 	char target[2 * EVENT_ID_SIZE + 1];
 	struct field field[] = { { "kind", "corrected" },
 				 { "target", target },
@@ -374,13 +373,13 @@ int request_retract(const char *home, const struct request *r, struct fault *f)
 		return fault_set(f, FAULT_IO, "no memory");
 	hex_write(target, r->first.event, EVENT_ID_SIZE);
 	random_event_id(clock_now_ms(), id);
-	int rc = recording_open(recording, home, &(struct recording_options){ 0 }, f);
+	int rc = batch_open(recording, home, f);
 	if (rc == 0)
-		rc = recording_add(recording, &(struct fields){ .count = 3, .at = field }, id, 0,
-				   f);
+		rc = batch_add_typed(recording, &(struct fields){ .count = 3, .at = field },
+				     defaults_with_id(id), 0, f);
 	if (rc == 0)
-		rc = batch_send(&recording->batch, f);
-	recording_close(recording);
+		rc = batch_send(recording, f);
+	batch_close(recording);
 	free(recording);
 	return rc < 0 ? -1 : store_texts(home, r, true, f);
 }

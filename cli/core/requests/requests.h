@@ -20,27 +20,27 @@ void request_describe(const struct request *r, bool french, struct buffer *out);
  * Validates a new request. Its fields are device_type, public, urgent, date and
  * request_text_fields; an empty one counts as absent. Fills `out`, except for its code and time.
  */
-int request_read(struct recording *r, const struct fields *fields, struct request *out,
+int request_read(struct batch *r, const struct fields *fields, struct request *out,
 		 struct fault *f);
 /*
  * Records it, unless it is recorded already. Requests are the same if they have the same reference
  * and prescriber, or else the same `key`. A NULL key matches no other request. Returns 1 if the
  * request is new, 0 if not, or -1. A dry run only tells which.
  */
-int request_add(struct recording *r, const struct fields *fields, const char *key,
+int request_add(struct batch *r, const struct fields *fields, const char *key,
 		char code[REQUEST_CODE_SIZE], struct fault *f);
 /* request_add() fails with this message if the reference is that of a different request. */
 extern const char request_conflict[];
 /* Like request_add(), but only `key` identifies the request. */
-int request_add_further(struct recording *r, const struct fields *fields, const char *key,
+int request_add_further(struct batch *r, const struct fields *fields, const char *key,
 			char code[REQUEST_CODE_SIZE], struct fault *f);
 /* Adds the fields of a recorded request, as request_read() takes them. */
 int request_write_fields(const struct request *known, struct fields *out, struct fault *f);
 /* Returns 1 if these fields would change the request, 0 if not, or -1. */
-int request_differs(struct recording *r, const struct request *known, const struct fields *changes,
+int request_differs(struct batch *r, const struct request *known, const struct fields *changes,
 		    struct fault *f);
 /* Changes an open request. An empty field removes its value. */
-int request_edit(struct recording *r, const struct request *known, const struct fields *changes,
+int request_edit(struct batch *r, const struct request *known, const struct fields *changes,
 		 struct fault *f);
 /* Withdraws a request that should not have been recorded, so that it leaves the indicators too. */
 int request_retract(const char *home, const struct request *r, struct fault *f);
@@ -50,12 +50,6 @@ int request_store_closure(const char *home, const char *code, enum request_state
 /* Refuses a text that is too long for a request, or is not one line. */
 int request_check_text(const char *field, const char *text, struct fault *f);
 
-/* Returns true if a device is reserved for the request, or is with its partner. */
-bool request_has_device(const struct request *r);
-/* Returns the reservation, or the hand-over, that is still in force, or NULL. `l` may be NULL. */
-const struct life_input *request_find_promise(const struct life *l);
-/* Returns true if that promise is the last step of the request. */
-bool request_is_promised(const struct request *r, const struct life *l);
 /* Finds the request that is waiting for this device. Returns 1, 0 if there is none (*out is
  * zeroed), or -1. `life` may be NULL. */
 int request_find_for_device(const char *home, const struct life *life, struct request *out,

@@ -6,6 +6,7 @@
 #ifndef TRAC_CLI_REVIEW_H
 #define TRAC_CLI_REVIEW_H
 
+#include "cli/core/fields/fields.h"
 #include "proto/base/fault.h"
 #include "proto/tree/tree.h"
 
@@ -34,6 +35,7 @@ struct waiting {
 	int lock;         /* -1: opened read-only */
 	const char *home; /* borrowed */
 	unsigned count, room, last;
+	unsigned last_stored;      /* the highest number when the list was read or saved */
 	struct waiting_item *item; /* owned; sorted by number */
 };
 
@@ -41,7 +43,8 @@ struct waiting {
  * `write`, other imports and reviews are excluded until waiting_close(), and FAULT_BUSY means that
  * one is running. Call waiting_close() also after a failure. */
 int waiting_open(struct waiting *r, const char *home, bool write, struct fault *f);
-/* Stores the items that have changed, in one transaction. */
+/* Stores the items that have changed, in one transaction. New items need no `write`, and get other
+ * numbers if somebody has taken theirs. */
 int waiting_save(struct waiting *r, struct fault *f);
 void waiting_close(struct waiting *r);
 
@@ -52,6 +55,15 @@ struct waiting_item *waiting_number(struct waiting *r, unsigned number);
  * and reason. NULL: no memory. */
 struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like,
 				 struct fault *f);
+/* Adds an action of a program, under the name of its source. It gets the present time unless it has
+ * a date. `id` is that of its event. Returns NULL after a failure. */
+struct waiting_item *waiting_add_action(struct waiting *r, const char *source,
+					const struct fields *action,
+					const uint8_t id[EVENT_ID_SIZE], const struct fault *why,
+					struct fault *f);
+/* The same for a list that is not open. */
+int waiting_keep_action(const char *home, const char *source, const struct fields *action,
+			const uint8_t id[EVENT_ID_SIZE], const struct fault *why, struct fault *f);
 /* Marks the item as accepted, because it was imported after all. An item whose event was withdrawn
  * stays pending, since importing the same file again records nothing. */
 void waiting_done(struct waiting *r, const struct hash *hash, unsigned line);

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "cli/core/home/home.h"
+#include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/base/array.h"
@@ -185,9 +186,21 @@ int waiting_open(struct waiting *r, const char *home, bool write, struct fault *
 	if (rc == 0)
 		rc = review_items_select(db, item_read, r, f);
 	private_close(db);
+	r->last_stored = r->last;
 	if (rc == 0)
 		ask_back(r, home);
 	return rc;
+}
+
+/* A stream adds items while an import or a review is running. */
+static int renumber(struct waiting *r, struct private_db *db, struct fault *f)
+{
+	const int64_t last = review_items_last(db, f);
+	const unsigned taken = last > r->last_stored ? (unsigned)last - r->last_stored : 0;
+	for (struct waiting_item *i = r->item; i < r->item + r->count; i++)
+		i->number += i->number > r->last_stored ? taken : 0;
+	r->last_stored = r->last += taken;
+	return last < 0 ? -1 : 0;
 }
 
 static int store_changed(const struct waiting *r, struct private_db *db, struct fault *f)
@@ -218,7 +231,7 @@ int waiting_save(struct waiting *r, struct fault *f)
 	struct private_db *db = private_open(r->home, PRIVATE_WRITE, f);
 	int rc = db ? private_begin(db, f) : -1;
 	if (rc == 0)
-		rc = private_end(db, store_changed(r, db, f), f);
+		rc = private_end(db, renumber(r, db, f) < 0 ? -1 : store_changed(r, db, f), f);
 	private_close(db);
 	for (unsigned i = 0; rc == 0 && i < r->count; i++)
 		r->item[i].changed = false;
@@ -294,6 +307,45 @@ struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *l
 	}
 	i->changed = true;
 	return i;
+}
+
+struct waiting_item *waiting_add_action(struct waiting *r, const char *source,
+					const struct fields *action,
+					const uint8_t id[EVENT_ID_SIZE], const struct fault *why,
+					struct fault *f)
+{
+	const char *own_id = fields_value(action, "id"), *device = fields_device(action);
+	const char *word = fields_value(action, "action");
+	struct waiting_item like = { .file = (char *)source, .format = (char *)"list",
+				     .why = (char *)why->text, .why_parts = (char *)why->parts,
+				     .at_ms = clock_now_ms() };
+	struct fields row = { 0 };
+	char now[30];
+	like.what = (char *)(device ? device : fields_value(action, "device"));
+	hash_bytes(own_id ? (const void *)own_id : id, own_id ? strlen(own_id) : EVENT_ID_SIZE,
+		   &like.hash);
+	civil_format(like.at_ms, clock_zone(like.at_ms), now);
+	if (fields_copy(&row, action, f) == 0
+	    && fields_say(&row, f, "kind", fields_value(action, "kind") ? NULL : word, "date",
+			  fields_value(action, "date") ? NULL : now, NULL) == 0) {
+		fields_drop(&row, "action");
+		like.row = fields_row(&row);
+	}
+	struct waiting_item *item = like.row ? waiting_add(r, &like, f) : NULL;
+	free(like.row);
+	fields_clear(&row);
+	return item;
+}
+
+int waiting_keep_action(const char *home, const char *source, const struct fields *action,
+			const uint8_t id[EVENT_ID_SIZE], const struct fault *why, struct fault *f)
+{
+	struct waiting r;
+	const bool is_kept = waiting_open(&r, home, false, f) == 0
+			     && waiting_add_action(&r, source, action, id, why, f)
+			     && waiting_save(&r, f) == 0;
+	waiting_close(&r);
+	return is_kept ? 0 : -1;
 }
 
 void waiting_done(struct waiting *r, const struct hash *hash, unsigned line)

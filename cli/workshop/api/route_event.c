@@ -36,7 +36,7 @@ const struct life_line *api_find_event(struct api_call *call, struct query *q, s
 		fault_set(f, FAULT_IO, "out of memory");
 		return NULL;
 	}
-	bool has_failed = batch_try(b, call->context->home, f) < 0
+	bool has_failed = batch_open(b, call->context->home, f) < 0
 			  || look_up(b, call->identifier, reference, q, f) < 0;
 	/* A redaction between the two requests of look_up() gives the event another reference. */
 	if (!has_failed && *reference && !known_entry(&q->view, reference)) {

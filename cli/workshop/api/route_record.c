@@ -1,8 +1,7 @@
 /*
  * POST /events: records events as trac record - does, but reads no file of the node.
  *
- * All events are validated before the first one is recorded. What only tracd can detect, such as a
- * reused id, ends the request at that event, and the response lists those before it.
+ * A request is tried before it is recorded, so that a refusal records nothing.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +13,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lines.h"
 #include "cli/core/recording/recording.h"
+#include "cli/core/review/review.h"
 #include "cli/workshop/api/objects.h"
 #include "cli/workshop/api/route.h"
 #include "proto/event/id.h"
@@ -26,12 +26,11 @@
 
 struct submission {
 	struct api_call *call;
-	struct recording recording;
+	struct batch batch;
 	unsigned count;
-	struct fields event[EVENTS_MAX];
-	uint64_t first[EVENTS_MAX]; /* An action may add several events. This many precede it. */
+	struct listed_action action[EVENTS_MAX];
 	json_t *errors;
-	bool has_actions; /* Some events depend on the history, which earlier ones change. */
+	bool has_reused_id; /* The first error is that an id belongs to another event. */
 };
 
 /* Returns the field of the request that an error is about, or NULL. */
@@ -51,21 +50,41 @@ static const char *find_field(const struct fields *event, const struct fault *wh
 	return k && !strncmp(room, k->name, size) && room[size] == '.' ? room + size + 1 : room;
 }
 
+static json_t *list_codes(uint64_t warnings)
+{
+	json_t *codes = warnings ? json_array() : NULL;
+	for (enum warning w = 0; w < WARNING_COUNT; w++) {
+		if (warnings & WARNING_BIT(w))
+			json_array_append_new(codes, json_string(warning_code(w)));
+	}
+	return codes;
+}
+
+/* Keeps the errors in the order of the request. */
 static void add_error(struct submission *r, unsigned index, const struct fault *why)
 {
 	char room[FIELD_NAME_SIZE];
-	const char *field = index < r->count ? find_field(&r->event[index], why, room) : NULL;
-	json_t *error = json_pack("{s:i, s:o}", "index", (int)index, "detail",
-				  json_path(why->text));
-	if (field)
-		json_object_set_new(error, "field", json_path(field));
-	json_array_append_new(r->errors, error);
+	uint64_t confirmable;
+	size_t at = json_array_size(r->errors);
+	const char *field = fault_is_refusal(why, &confirmable)
+				    ? NULL
+				    : find_field(&r->action[index].fields, why, room);
+	while (at > 0 && number_in(json_array_get(r->errors, at - 1), "index") > index)
+		at--;
+	json_array_insert_new(r->errors, at,
+			      json_pack("{s:i, s:o, s:o*, s:o*}", "index", (int)index, "detail",
+					json_path(why->text), "field",
+					field ? json_path(field) : NULL, FIELD_CONFIRM,
+					list_codes(confirmable)));
+	json_array_remove(r->errors, ERRORS_MAX);
+	if (at == 0)
+		r->has_reused_id = fault_is(why, event_id_reused);
 }
 
 /* The first error is also at the top of the problem. */
-static int reject_events(struct submission *r, int status)
+static int reject_events(struct submission *r)
 {
-	api_reject(r->call, status, NULL, "An event is invalid.");
+	api_reject(r->call, r->has_reused_id ? 409 : 422, NULL, "An event is invalid.");
 	json_object_update(r->call->problem, json_array_get(r->errors, 0));
 	json_object_set(r->call->problem, "errors", r->errors);
 	return -1;
@@ -79,143 +98,168 @@ static bool is_invalid(const struct submission *r, struct fault *f)
 	       || f->code == FAULT_LIMIT;
 }
 
-/* --- validating --- */
-
-static const char *find_device(const struct fields *event)
-{
-	const char *device = fields_device(event);
-	return device ? device : fields_value(event, STATED_DEVICE);
-}
-
-/* An action that follows another event of its device is checked by the dry run. */
-static int validate(struct submission *r, const struct fields *event, struct fault *f)
-{
-	struct batch *b = &r->recording.batch;
-	const char *device = find_device(event);
-	if (recording_is_complete(b->commune, event))
-		return fields_value(event, "attachment") ? recording_validate(b, event, f) : 0;
-	r->has_actions = true;
-	if (action_record_fields(event, action_now().id, &(struct action_sink){ .batch = b }, f)
-	    == 0)
-		return 0;
-	for (const struct fields *earlier = r->event; device && earlier < event; earlier++) {
-		if (find_device(earlier) && !strcmp(find_device(earlier), device))
-			return json_array_size(r->errors) ? -1 : 0;
-	}
-	return -1;
-}
-
 static int read_events(struct submission *r, struct fault *f)
 {
 	struct objects objects;
 	struct span text;
-	int got = 0;
+	int got;
 	objects_begin(&objects, r->call->body);
-	while (json_array_size(r->errors) < ERRORS_MAX
-	       && (got = objects_next(&objects, &text)) > 0) {
+	while ((got = objects_next(&objects, &text)) > 0) {
 		if (r->count == EVENTS_MAX || text.size > LINE_MAX_BYTES)
 			return api_reject(r->call, 413, NULL,
 					  "A request may have %d events of at most %d bytes each.",
 					  EVENTS_MAX, LINE_MAX_BYTES);
-		struct fields *event = &r->event[r->count++];
-		if (fields_from_json(event, (const char *)text.data, text.size, f) == 0
-		    && validate(r, event, f) == 0)
+		struct listed_action *one = &r->action[r->count++];
+		one->line = r->count;
+		random_event_id(clock_now_ms() + r->count, one->id);
+		if (fields_from_json(&one->fields, (const char *)text.data, text.size, f) == 0)
 			continue;
-		if (!is_invalid(r, f))
-			return -1;
 		add_error(r, r->count - 1, f);
+		fields_clear(&one->fields);
 	}
-	if (got < 0 || r->call->body.size == 0) {
-		api_reject(r->call, 400, NULL,
-			   "The body must be a JSON array of objects, or one object on each line.");
-		json_object_set_new(r->call->problem, "index", json_integer(r->count));
-		return -1;
-	}
-	return json_array_size(r->errors) ? reject_events(r, 422) : 0;
+	if (got == 0 && r->call->body.size > 0)
+		return 0;
+	api_reject(r->call, 400, NULL,
+		   "The body must be a JSON array of objects, or one object on each line.");
+	json_object_set_new(r->call->problem, "index", json_integer(r->count));
+	return -1;
 }
 
 /* --- recording --- */
 
-static int open_recording(struct submission *r, bool is_dry_run, struct fault *f)
+static bool has_error(const struct submission *r, unsigned index)
 {
-	const struct recording_options options = { .no_names = api_boolean(r->call, "no_names"),
-						   .is_dry_run = is_dry_run,
-						   .is_strict = api_boolean(r->call, "strict"),
-						   .events_max = EVENTS_MAX };
-	return recording_open(&r->recording, r->call->context->home, &options, f);
-}
-
-static int record_events(struct submission *r, struct fault *f)
-{
-	struct batch *b = &r->recording.batch;
-	uint8_t id[EVENT_ID_SIZE];
-	int rc = 0;
-	unsigned added = 0;
-	for (; rc == 0 && added < r->count; added++) {
-		random_event_id(clock_now_ms(), id);
-		r->first[added] = b->result.acknowledged + b->count;
-		rc = action_add_object(&r->recording, &r->event[added], id, 0, f);
+	for (size_t i = 0; i < json_array_size(r->errors); i++) {
+		if (number_in(json_array_get(r->errors, i), "index") == index)
+			return true;
 	}
-	/* If this fails too, its event comes before the one that failed above. */
-	if (batch_send(b, f) < 0)
-		rc = -1;
-	if (rc == 0)
-		return 0;
-	fault_unprefix(f, "event %u of %u");
-	if (!is_invalid(r, f))
-		return api_reject_fault(r->call, f);
-	while (added > 1 && r->first[added - 1] > b->result.acknowledged)
-		added--;
-	add_error(r, added - 1, f);
-	return reject_events(r, fault_is(f, event_id_reused) ? 409 : 422);
+	return false;
 }
 
-static int reopen(struct submission *r, bool is_dry_run, struct fault *f)
+static bool note_refused(void *submission, unsigned line, const struct fault *why)
 {
-	recording_close(&r->recording);
-	return open_recording(r, is_dry_run, f);
+	struct submission *r = submission;
+	struct fault own = *why;
+	if (!is_invalid(r, &own))
+		return false;
+	if (!has_error(r, line - 1))
+		add_error(r, line - 1, why);
+	return json_array_size(r->errors) < ERRORS_MAX;
 }
 
-/* A strict request, and one with actions, is tried first, so that a refusal records nothing. */
+/* A trial goes on after an error, to list all of them. */
+static int send_events(struct submission *r, bool is_trial, struct fault *f)
+{
+	struct batch *b = &r->batch;
+	batch_close(b);
+	if (batch_open(b, r->call->context->home, f) < 0)
+		return -1;
+	b->options = (struct batch_options){
+		.strictness = api_boolean(r->call, "strict") ? REFUSES_NOTICES
+							     : REFUSES_CONTRADICTIONS,
+		.is_dry_run = is_trial,
+		.no_names = api_boolean(r->call, "no_names"),
+	};
+	b->listener = (struct batch_listener){ .refused = is_trial ? note_refused : NULL,
+					       .ctx = r };
+	if (actions_record(b, r->action, r->count, f) < 0) {
+		fault_unprefix(f, "line %u");
+		fault_unprefix(f, "event %u of %u");
+		if (!is_invalid(r, f))
+			return api_reject_fault(r->call, f);
+		note_refused(r, b->result.stopped_at ? b->result.stopped_at : 1, f);
+	}
+	return json_array_size(r->errors) ? reject_events(r) : 0;
+}
+
+static bool is_failed_wipe(const struct fields *action)
+{
+	struct statement s;
+	const bool is_read = statement_read_fields(&s, action, &(struct fault){ 0 }) == 0;
+	const char *result = is_read && form_is_wipe(s.kind) ? fields_value(&s.event, "result")
+							     : NULL;
+	const bool has_failed =
+		result && word_value(&trac__outcome__descriptor, result) != TRAC__OUTCOME__SUCCESS;
+	statement_clear(&s);
+	return has_failed;
+}
+
+/* Bad news must not be lost with a refused request. A retry lists it only once. */
+static int keep_failed_wipes(const struct submission *r, struct fault *f)
+{
+	struct fault why;
+	int rc = 0;
+	fault_set(&why, FAULT_INPUT,
+		  "a program has reported this failed wipe in a request that was refused");
+	for (const struct listed_action *one = r->action; rc == 0 && one < r->action + r->count;
+	     one++) {
+		struct hash content;
+		if (!is_failed_wipe(&one->fields))
+			continue;
+		char *row = fields_row(&one->fields);
+		hash_bytes(row, strlen(row), &content);
+		free(row);
+		rc = waiting_keep_action(r->call->context->home, "API", &one->fields, content.b,
+					 &why, f);
+	}
+	return rc;
+}
+
 static int process(struct submission *r, struct fault *f)
 {
 	const bool is_dry_run = api_boolean(r->call, "dry_run");
-	if (open_recording(r, is_dry_run, f) < 0 || read_events(r, f) < 0)
+	if (read_events(r, f) < 0)
 		return -1;
-	const bool is_tried_first = api_boolean(r->call, "strict") || r->has_actions;
-	if (is_tried_first && !is_dry_run
-	    && (reopen(r, true, f) < 0 || record_events(r, f) < 0 || reopen(r, false, f) < 0))
-		return -1;
-	return record_events(r, f);
+	const bool needs_trial = is_dry_run || r->count > 1 || json_array_size(r->errors);
+	int rc = needs_trial ? send_events(r, true, f) : 0;
+	if (rc == 0 && !is_dry_run)
+		rc = send_events(r, false, f);
+	if (json_array_size(r->errors) && !is_dry_run && keep_failed_wipes(r, f) < 0)
+		return api_reject_fault(r->call, f);
+	return rc;
+}
+
+/* The positions in a request are no lines. */
+static json_t *describe_result(struct submission *r)
+{
+	if (!r->batch.queue)
+		return json_pack("{s:i, s:i, s:[], s:[], s:[]}", "recorded", 0, "repeated", 0,
+				 "events", "beneficiaries", "warnings");
+	json_t *result = batch_result_json(&r->batch, EVENTS_MAX);
+	for (size_t i = 0; i < json_array_size(r->batch.result.warnings); i++)
+		json_object_set_new(json_array_get(r->batch.result.warnings, i), "line",
+				    json_null());
+	if (!api_boolean(r->call, "dry_run"))
+		json_object_del(result, "would_record");
+	else if (json_array_size(r->errors))
+		json_object_set_new(result, "would_record", json_integer(0));
+	return result;
 }
 
 static int respond(struct submission *r, int rc, struct fault *f)
 {
-	json_t *result = recording_result(&r->recording);
+	json_t *result = describe_result(r);
 	if (rc == 0)
 		return api_respond_json(r->call, 200, result, f);
 	if (!r->call->problem)
 		api_reject_fault(r->call, f);
 	json_object_update_new(r->call->problem, result);
-	json_object_set_new(r->call->problem, "uncertain",
-			    json_boolean(r->recording.batch.result.unsure));
+	json_object_set_new(r->call->problem, "uncertain", json_boolean(r->batch.result.unsure));
 	return -1;
 }
 
 static int handle(struct api_call *call, struct fault *f)
 {
 	struct submission *r = calloc(1, sizeof *r);
-	if (!r)
-		return fault_set(f, FAULT_IO, "out of memory");
 	r->call = call;
 	r->errors = json_array();
 	const int rc = respond(r, process(r, f), f);
 	activity_set_worker(call->token.name);
-	activity_add_command(&r->recording.batch, "API");
+	activity_add_command(&r->batch, "API");
 	activity_set_worker("");
-	recording_close(&r->recording);
+	batch_close(&r->batch);
 	for (unsigned i = 0; i < r->count; i++)
-		fields_clear(&r->event[i]);
+		fields_clear(&r->action[i].fields);
 	json_decref(r->errors);
 	free(r);
 	return rc;

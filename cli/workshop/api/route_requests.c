@@ -49,12 +49,12 @@ static int handle_list(struct api_call *call, struct fault *f)
 
 static int handle_post(struct api_call *call, struct fault *f)
 {
-	struct recording *r = calloc(1, sizeof *r);
+	struct batch *r = calloc(1, sizeof *r);
 	struct fields fields = { 0 };
 	char code[REQUEST_CODE_SIZE] = "";
 	if (!r)
 		return fault_set(f, FAULT_IO, "out of memory");
-	int rc = recording_open(r, call->context->home, &(struct recording_options){ 0 }, f);
+	int rc = batch_open(r, call->context->home, f);
 	const char *body = call->body.size ? (const char *)call->body.data : "";
 	if (rc == 0 && fields_from_json(&fields, body, call->body.size, f) < 0)
 		rc = api_reject(call, 400, NULL,
@@ -67,7 +67,7 @@ static int handle_post(struct api_call *call, struct fault *f)
 			call, 409, "reference",
 			"This reference belongs to the request %s, which has other details.", code);
 	fields_clear(&fields);
-	recording_close(r);
+	batch_close(r);
 	free(r);
 	return rc;
 }

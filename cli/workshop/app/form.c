@@ -511,8 +511,6 @@ static void write_form(struct visit *v, const struct act_form *f)
 		form_hidden(v, "tray", "1");
 	if (f->requests)
 		form_hidden(v, "requests", f->requests);
-	if (*f->s->doubted)
-		form_hidden(v, ANSWER ANSWER_SURE, f->s->doubted);
 	html(v, "%s<h2 id=\"act\"%s>%s</h2>\n<div class=\"stack\">\n", f->tabs ? f->tabs : "",
 		f->tabs ? " class=\"unseen\"" : "", _(f->kind->verb));
 	form_write_request(v, f);

@@ -71,6 +71,7 @@ static void open_edit(struct shown_edit *e, struct selection *a, const struct fi
 	*e = (struct shown_edit){ .edit.act = a, .is_tray = is_tray };
 	e->is_valid = keep_changed(answers, &e->answers, &e->refusal) == 0
 		      && edit_open(&e->edit, a, &e->answers, &e->refusal) == 0;
+	e->edit.consent.is_asked = true;
 	if (e->is_valid && edit_check(&e->edit, answers, &e->refusal) == 0
 	    && (!may_have_effects(&e->edit) || edit_try(&e->edit, &e->refusal) == 0))
 		e->refusal.code = FAULT_NONE;

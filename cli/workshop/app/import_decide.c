@@ -88,10 +88,26 @@ static void decision_begin(struct visit *v, const char *more, uint64_t number)
 	form_about(v, "/import/decide", more, "which", which);
 }
 
+/* Offers to confirm the contradictions for which the last answer was refused. */
+static void write_confirmation(struct visit *v, const struct fault *why)
+{
+	uint64_t confirmable;
+	if (!why || !fault_is_refusal(why, &confirmable) || !confirmable)
+		return;
+	html(v, "<label><input type=\"checkbox\" name=\"%s\" value=\"%s", FIELD_CONFIRM,
+	     foreign(visit_arg(v, FIELD_CONFIRM)));
+	for (enum warning w = 0; w < WARNING_COUNT; w++) {
+		if (confirmable & WARNING_BIT(w))
+			html(v, ",%s", warning_code(w));
+	}
+	html(v, "\"> %s</label>\n", _("Record it despite the warning"));
+}
+
 /* The form of an item of which something can be recorded: the questions of trac review, each with
  * its value so far. */
-static void write_questions(struct visit *v, json_t *item, bool again, bool first)
+static void write_questions(struct visit *v, json_t *item, const struct fault *why, bool first)
 {
+	const bool again = why != NULL;
 	const char *likely = text_in(item, "likely");
 	const bool is_row = json_is_object(json_object_get(item, "row"));
 	const json_t *one;
@@ -109,6 +125,7 @@ static void write_questions(struct visit *v, json_t *item, bool again, bool firs
 	}
 	if (is_row)
 		write_more(v, item, again);
+	write_confirmation(v, why);
 	html(v, "<div class=\"actions\"><button class=\"primary\" data-records>%s</button>\n",
 		_("Record"));
 	if (*likely && is_asked(item, "device"))
@@ -142,7 +159,7 @@ static void show_item(struct visit *v, json_t *item, const struct fault *why, bo
 		form_about(v, "/import", "", "path", text_in(item, "file"));
 		html(v, "<button>%s</button>\n</form>\n", _("Open the list"));
 	} else if (!is_list && json_array_size(json_object_get(item, "questions"))) {
-		write_questions(v, item, why != NULL, first);
+		write_questions(v, item, why, first);
 	}
 	html(v, "<details>\n<summary>%s</summary>\n", _("Leave it out"));
 	decision_begin(v, " class=\"actions\"", number_in(item, "number"));
@@ -240,7 +257,8 @@ static int record(const struct visit *v, const struct import_caller *c, const ch
 		const struct field *one = &v->args.at[k];
 		const bool is_device = !strcmp(one->name, "device");
 		/* a device that was typed does not count when the disk is recorded alone */
-		if (!*one->value || (is_device ? *visit_arg(v, "alone") : !is_field(one->name)))
+		const bool is_answer = is_field(one->name) || !strcmp(one->name, FIELD_CONFIRM);
+		if (!*one->value || (is_device ? *visit_arg(v, "alone") : !is_answer))
 			continue;
 		write_format(&words, "%s=%s", one->name, !strcmp(one->name, "serial")
 			     && *visit_arg(v, "other") ? "none" : one->value);

@@ -67,9 +67,9 @@ static int read_changes(const struct visit *v, struct fields *changes, struct fa
 	return rc;
 }
 
-static const char *digest(const struct fields *changes)
+static const char *digest(const struct fields *changes, const json_t *effects)
 {
-	uint64_t hash = 0;
+	uint64_t hash = json_array_size(effects);
 	for (unsigned i = 0; i < changes->count; i++)
 		hash = 31 * hash
 		       + (hash_text(changes->at[i].name) ^ hash_text(changes->at[i].value));
@@ -210,7 +210,7 @@ static void write_page(struct visit *v, struct event_form *e, const char *back,
 	if (extends)
 		form_hidden(v, EXTENDS, "1");
 	if (e->effects)
-		form_hidden(v, SHOWN, digest(&e->changes));
+		form_hidden(v, SHOWN, digest(&e->changes, e->effects));
 	html(v, "<div class=\"stack\">\n");
 	write_disks(v, e);
 	if (is_loan)
@@ -237,14 +237,15 @@ static void write_page(struct visit *v, struct event_form *e, const char *back,
 static int submit(const struct visit *v, struct event_form *e, struct correction_request q,
 		  struct fault *f)
 {
-	q.shows_effects = true;
-	q.is_dry_run = strcmp(visit_arg(v, SHOWN), digest(&e->changes)) != 0;
+	q.shows_effects = q.is_dry_run = q.consent.is_asked = true;
 	int rc = correction_edit(&q, &e->event, f);
-	if (rc == 0 && q.is_dry_run && correction_needs_consent(e->event.effects)) {
+	if (rc == 0 && correction_needs_consent(e->event.effects)
+	    && strcmp(visit_arg(v, SHOWN), digest(&e->changes, e->event.effects)) != 0) {
 		e->effects = json_incref(e->event.effects);
 		rc = 1;
-	} else if (rc == 0 && q.is_dry_run) {
+	} else if (rc == 0) {
 		q.is_dry_run = false;
+		q.consent.confirmed = e->event.contradictions;
 		correction_clear(&e->event);
 		rc = correction_edit(&q, &e->event, f);
 	}

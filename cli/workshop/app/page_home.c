@@ -10,6 +10,7 @@
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
+#include "cli/core/review/review.h"
 #include "cli/core/unsent/unsent.h"
 #include "cli/render/alarm_rows.h"
 #include "cli/render/stock_rows.h"
@@ -248,6 +249,20 @@ static void write_left(struct visit *v)
 	scan_kept_clear(event, count);
 }
 
+struct left_events {
+	const char *home;
+	const struct fields *event;
+};
+
+static bool set_aside(void *left_events, unsigned line, const struct fault *why)
+{
+	const struct left_events *left = left_events;
+	return fault_is_refusal(why, &(uint64_t){ 0 })
+	       && waiting_keep_action(left->home, "trac app", &left->event[line - 1],
+				      action_now().id, why, &(struct fault){ 0 })
+			  == 0;
+}
+
 static int web_left(struct visit *v, struct fault *f)
 {
 	char path[PATH_MAX] = "", commune[COMMUNE_SIZE + 1];
@@ -260,7 +275,9 @@ static int web_left(struct visit *v, struct fault *f)
 		count = scan_kept_read(KEPT_BY_WEB, v->web->c->home, event, path);
 	if (*path && !*visit_arg(v, "drop")) {
 		home_commune(v->web->c->home, commune);
-		rc = batch_try(b, v->web->c->home, f);
+		rc = batch_open(b, v->web->c->home, f);
+		b->listener.refused = set_aside;
+		b->listener.ctx = &(struct left_events){ v->web->c->home, event };
 		for (unsigned i = 0; rc == 0 && i < count; i++)
 			rc = answered_add(&left, (struct answered_event){ 0 }, &event[i], f);
 		if (rc == 0)

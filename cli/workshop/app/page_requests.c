@@ -351,11 +351,11 @@ static int show_edit(struct visit *v, struct fault *f)
 static int take_request(struct visit *v, const struct fields *answers, struct buffer *sentence,
 			char code[REQUEST_CODE_SIZE], struct fault *f)
 {
-	struct recording *r = calloc(1, sizeof *r);
+	struct batch *r = calloc(1, sizeof *r);
 	struct request request;
 	if (!r)
 		return fault_set(f, FAULT_IO, "no memory");
-	int rc = recording_open(r, v->web->c->home, &(struct recording_options){ 0 }, f);
+	int rc = batch_open(r, v->web->c->home, f);
 	if (rc == 0 && !sentence && *visit_arg(v, "edit"))
 		rc = request_load(v->web->c->home, visit_arg(v, "edit"), &request, f) < 0
 			     ? -1
@@ -365,7 +365,7 @@ static int take_request(struct visit *v, const struct fields *answers, struct bu
 				 code, f);
 	else if (rc == 0 && (rc = request_read(r, answers, &request, f)) == 0)
 		request_describe(&request, v->page.french, sentence);
-	recording_close(r);
+	batch_close(r);
 	free(r);
 	return rc < 0 ? -1 : 0;
 }

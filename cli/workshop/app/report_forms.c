@@ -203,18 +203,19 @@ static int record_entry(const struct visit *v, struct fault *f)
 	uint8_t id[EVENT_ID_SIZE];
 	if (!form || hex_read(id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
-	struct recording *r = calloc(1, sizeof *r);
+	struct batch *r = calloc(1, sizeof *r);
 	if (!r)
 		return fault_set(f, FAULT_IO, "not enough memory");
-	int rc = recording_open(r, v->web->c->home, &(struct recording_options){ 0 }, f);
+	int rc = batch_open(r, v->web->c->home, f);
 	if (rc == 0
 	    && (read_entry(v, form, &event, &summary, f) < 0
-		|| recording_add(r, &event, id, 0, f) < 0 || batch_send(&r->batch, f) < 0))
+		|| batch_add_typed(r, &event, defaults_with_id(id), 0, f) < 0
+		|| batch_send(r, f) < 0))
 		rc = -1;
 	activity_set_worker(visit_who(v));
 	if (rc == 0)
-		activity_add_batch(&r->batch, ACTION_REPORTED, text_end(&summary), false);
-	recording_close(r);
+		activity_add_batch(r, ACTION_REPORTED, text_end(&summary), false);
+	batch_close(r);
 	free(r);
 	fields_clear(&event);
 	buffer_clear(&summary);

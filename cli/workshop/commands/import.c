@@ -9,7 +9,7 @@
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct import_range recorded = { 0 };
-	const struct import_request q = {
+	struct import_request q = {
 		.caller = { c->home, c->french, c->json, &recorded },
 		.path = a->operand,
 		.count = a->count,
@@ -36,6 +36,10 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 				 "--date, --own-disks and --map work only when you "
 				 "specify files to import. Specify the files, or use --again "
 				 "without these options");
+	for (unsigned i = 0; given_at(a, "confirm", i); i++) {
+		if (warnings_read_codes(given_at(a, "confirm", i), &q.confirmed, f) < 0)
+			return -1;
+	}
 	const int rc = import_run(&q, &result, f);
 	if (person_typed_command(c->out))
 		import_ask_disks(&q.caller);
@@ -64,6 +68,9 @@ static const struct option_row option[] = {
 	     "for each device that was already received on another date. It also restores the rows "
 	     "and reports that you undid. With no file, the option rereads the stored reports, and adds any "
 	     "disks and failed wipes that were missed") },
+	{ "confirm", 0, "CODE", true,
+	  N_("record the events that contradict the history in this way, such as not_arrived; "
+	     "repeatable") },
 	{ "no-names", 0, NULL, false,
 	  N_("declare that the inventory numbers (such as LABEGE-1) contain no person's name. "
 	     "Other members then see these numbers unmasked") },

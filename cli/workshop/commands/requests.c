@@ -199,12 +199,12 @@ static int read_words(char *const *word, int count, struct fields *out, struct f
 
 static int run_add(struct context *c, const struct arguments *a, struct fault *f)
 {
-	struct recording *r = calloc(1, sizeof *r);
+	struct batch *r = calloc(1, sizeof *r);
 	struct fields fields = { 0 };
 	char code[REQUEST_CODE_SIZE];
 	if (!r)
 		return fault_set(f, FAULT_IO, "no memory");
-	int rc = recording_open(r, c->home, &(struct recording_options){ .waits = true }, f);
+	int rc = batch_open(r, c->home, f);
 	if (rc == 0 && (rc = read_words(a->operand, a->count, &fields, f)) == 0)
 		rc = request_add(r, &fields, NULL, code, f);
 	if (rc >= 0 && c->json)
@@ -215,25 +215,24 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 			   : _("Request %s was recorded earlier.\n"),
 			code);
 	fields_clear(&fields);
-	recording_close(r);
+	batch_close(r);
 	free(r);
 	return rc < 0 ? -1 : 0;
 }
 
 static int run_edit(struct context *c, const struct arguments *a, struct fault *f)
 {
-	struct recording *r = calloc(1, sizeof *r);
+	struct batch *r = calloc(1, sizeof *r);
 	struct fields changes = { 0 };
 	struct request known;
 	if (!r)
 		return fault_set(f, FAULT_IO, "no memory");
-	const bool is_done =
-		recording_open(r, c->home, &(struct recording_options){ .waits = true }, f) == 0
-		&& read_words(a->operand + 1, a->count - 1, &changes, f) == 0
-		&& request_load(c->home, a->operand[0], &known, f) == 0
-		&& request_edit(r, &known, &changes, f) == 0;
+	const bool is_done = batch_open(r, c->home, f) == 0
+			     && read_words(a->operand + 1, a->count - 1, &changes, f) == 0
+			     && request_load(c->home, a->operand[0], &known, f) == 0
+			     && request_edit(r, &known, &changes, f) == 0;
 	fields_clear(&changes);
-	recording_close(r);
+	batch_close(r);
 	free(r);
 	if (!is_done)
 		return -1;

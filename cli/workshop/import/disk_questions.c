@@ -81,7 +81,7 @@ json_t *import_find_disk_questions(const struct import_caller *c, struct import_
 	const struct life_line *line;
 	if (range.end <= range.first)
 		return json_array();
-	const bool is_read = batch_try(&b, c->home, f) == 0 && look_up(&b, range, &q, f) == 0;
+	const bool is_read = batch_open(&b, c->home, f) == 0 && look_up(&b, range, &q, f) == 0;
 	const struct brief brief = { .view = &q.view, .french = c->french };
 	json_t *all = is_read ? json_array() : NULL;
 	for (unsigned life = 0, n = 0; is_read && (line = lives_next(&q.view.lives, &life, &n));) {

@@ -250,6 +250,8 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 	if (rc == 0 && !whose.is_told)
 		rc = whose.is_recorded ? import_send(i, file, &l, whose.ids.id[WIPE_FINAL], f)
 				       : replace_provisional(i, file, &l, &whose.ids, f);
+	if (rc < 0 && fault_is_refusal(f, &(uint64_t){ 0 }) && host_is(h, &whose.device))
+		snprintf(file->likely, sizeof file->likely, "%s", fields_device(&whose.device));
 	/* nobody is asked about a wipe that is recorded */
 	if ((rc < 0 || whose.is_told) && whose.is_recorded && b->client.fd >= 0) {
 		import_told(file, false);
@@ -339,6 +341,10 @@ static int erasure_record(struct import *i, struct import_file *file, const stru
 	}
 	if (refused)
 		*f = *refused;
+	/* To accept the item then records the wipe as it would have been. */
+	if (refused && fault_is_refusal(refused, &(uint64_t){ 0 }) && fields_device(&h->identity)
+	    && (i->own_disks || disk_is_own(&file->found, wiped_disk(&file->found, e))))
+		snprintf(file->likely, sizeof file->likely, "%s", fields_device(&h->identity));
 	bool waits = refused || others == READING_CLASH || erasure_send(i, file, h, e, f) < 0;
 	/* A bench may have hidden sectors on its own disk. The failure counts for the disk,
 	 * whichever device has it, so there is nothing to ask. */

@@ -112,7 +112,7 @@ static int add_recorded(const struct import *i, const char *device, struct repor
 			struct fault *f)
 {
 	struct view v = { 0 };
-	int rc = known_look(&i->batch.client, device, &v, f);
+	int rc = import_look(i, device, &v, f);
 	const struct life *life = rc == 0 ? life_meant(&v.lives, device) : NULL;
 	for (unsigned k = 0; life && rc == 0 && k < v.parts.count; k++) {
 		const struct part_life *p = &v.parts.part[k];

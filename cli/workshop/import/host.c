@@ -19,7 +19,7 @@ static int look_up(const struct import *i, const struct fields *device, struct v
 	*life = NULL;
 	if (!name)
 		return 0;
-	if (known_look_fields(&i->batch.client, device, name, v, f) < 0)
+	if (batch_look_fields((struct batch *)&i->batch, device, name, v, f) < 0)
 		return -1;
 	const struct life *found = life_of_fields(&v->lives, device, name);
 	*life = found && !life_is_void(found) ? found : NULL;

@@ -524,6 +524,32 @@ static int print_table(const struct import *i, struct fault *f)
 	return observer_show_table(&t, f);
 }
 
+static void print_unreceived(const struct import *i)
+{
+	json_t *all = i->batch.result.warnings, *told = json_object(), *refused = json_object();
+	for (size_t k = 0; k < json_array_size(all); k++) {
+		const json_t *one = json_array_get(all, k);
+		if (json_object_get(one, "contradicts"))
+			json_object_set_new(refused, text_in(one, "device"), json_true());
+	}
+	for (size_t k = 0; k < json_array_size(all); k++) {
+		const json_t *one = json_array_get(all, k);
+		const char *device = text_in(one, "device");
+		if (strcmp(text_in(one, "code"), warning_code(WARNING_NOT_ARRIVED)) != 0
+		    || json_object_get(refused, device) || json_object_get(told, device))
+			continue;
+		json_object_set_new(told, device, json_true());
+		if (json_object_size(told) <= KNOWN_TOLD_MAX)
+			observer_explain(_("%s is recorded, but was never received. To record its "
+					   "arrival: %s\n"), safe(device), text_in(one, "advice"));
+	}
+	if (json_object_size(told) > KNOWN_TOLD_MAX)
+		observer_explain(_("devices of these files that were never received: %zu\n"),
+				 json_object_size(told));
+	json_decref(refused);
+	json_decref(told);
+}
+
 static int print_people(const struct import *i, const struct counts *n, struct fault *f)
 {
 	char a[NUMBER_TEXT], b[NUMBER_TEXT], d[NUMBER_TEXT], e[NUMBER_TEXT];
@@ -578,6 +604,7 @@ static int print_people(const struct import *i, const struct counts *n, struct f
 			safe(i->files.at[pdf].path),
 			shell_command("trac attach --delete %s", hex).text);
 	}
+	print_unreceived(i);
 	left_out_print(i);
 	selective_logs_print(i);
 	unwiped_print(i);
@@ -765,6 +792,7 @@ static int record_all(struct import *i, struct fault *f)
 	struct files *l = &i->files;
 	struct progress p;
 	progress_start(&p, _("importing"), observer_explains());
+	import_expect(i);
 	int rc = eui_match_all(i, f) < 0 ? -1 : shared_record(i, f);
 	if (rc == 0)
 		rc = machines_record(i, &p, f);
@@ -849,7 +877,7 @@ void import_destroy(struct import *i)
 static int import_reports(struct import *i, const struct import_request *a, struct fault *f)
 {
 	struct fault later = { 0 };
-	int rc = import_connect(i, true, f);
+	int rc = import_connect(i, f);
 	i->batch.options.no_names = i->option.no_names;
 	i->batch.options.reports_names = observer_explains();
 	if (rc == 0)
@@ -907,6 +935,7 @@ static int take_request(struct import *i, const struct import_request *q, bool i
 	i->answers = q->answers;
 	i->dry = q->is_dry_run;
 	i->own_disks = q->own_disks;
+	i->confirmed = q->confirmed;
 	i->option.again = q->again;
 	i->option.no_names = q->no_names;
 	i->option.donor_name = q->donor_name;

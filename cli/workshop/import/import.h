@@ -57,6 +57,7 @@ struct import_request {
 	const char *sheet, *donor, *donor_name, *sensitivity; /* only for a single list */
 	/* The answers of a person who sees the questions of a single list, or NULL. */
 	const struct map *answers;
+	uint64_t confirmed; /* the warnings that are confirmed for all events */
 	bool is_dry_run;
 	bool again; /* Devices that are here have arrived again, and undone events count again. */
 	bool own_disks; /* Each computer has wiped its own disks. */

@@ -121,19 +121,41 @@ const char *import_path(const struct import *i)
 	return path ? path : "";
 }
 
-static void stage(void *import)
+static int stage(void *import, struct fault *f)
 {
 	struct import *i = import;
-	activity_stage_import(&i->batch, import_path(i), i->files.count > 1);
+	return activity_stage_import(&i->batch, import_path(i), i->files.count > 1, f);
 }
 
-int import_connect(struct import *i, bool waits, struct fault *f)
+int import_connect(struct import *i, struct fault *f)
 {
-	const int rc = (waits ? batch_open : batch_try)(&i->batch, i->c->home, f);
+	const int rc = batch_open(&i->batch, i->c->home, f);
 	i->batch.listener.stage = stage;
 	i->batch.listener.owner = i;
 	i->batch.options.reports_warnings = observer_explains();
+	i->batch.options.confirmed = i->confirmed;
 	return rc;
+}
+
+int import_look(const struct import *i, const char *identifier, struct view *v, struct fault *f)
+{
+	return batch_look((struct batch *)&i->batch, identifier, v, f);
+}
+
+void import_expect(struct import *i)
+{
+	for (const struct import_file *file = i->files.at; file < i->files.at + i->files.count;
+	     file++) {
+		const struct report *r = &file->found;
+		const char *const names[] = { r->device.serial, r->device.imei, r->device.uuid,
+					      r->device.board_serial, r->device.chassis_serial };
+		for (size_t k = 0; k < sizeof names / sizeof *names; k++)
+			batch_expect(&i->batch, names[k]);
+		for (unsigned k = 0; k < r->disk_count; k++) {
+			batch_expect(&i->batch, r->disk[k].serial);
+			batch_expect(&i->batch, r->disk[k].wwn);
+		}
+	}
 }
 
 int import_add(struct import *i, const struct fields *l, const uint8_t id[EVENT_ID_SIZE],
@@ -142,7 +164,10 @@ int import_add(struct import *i, const struct fields *l, const uint8_t id[EVENT_
 	struct defaults d = { .commune = i->commune, .now_ms = clock_now_ms(),
 			      .date_needed = true };
 	memcpy(d.id, id, EVENT_ID_SIZE);
-	return batch_add(&i->batch, l, &d, 0, f);
+	i->batch.annex.is_report = !i->is_typed;
+	const int rc = batch_add(&i->batch, l, &d, 0, f);
+	i->batch.annex.is_report = false;
+	return rc;
 }
 
 json_t *import_entries(const struct import *i)
@@ -207,6 +232,10 @@ int import_wait(struct import *i, struct import_file *file, unsigned line, const
 	/* The doubt may come from a lost request, which no person can answer. */
 	if (client_check_operation(f) < 0)
 		return -1;
+	if (file->fault.code == FAULT_FULL || file->fault.code == FAULT_BUSY) {
+		*f = file->fault;
+		return -1;
+	}
 	const struct waiting_item *before = import_waits(i, file, line);
 	struct waiting_item like = {
 		.hash = before ? before->hash : file->hash, .kept = file->kept,

@@ -18,7 +18,7 @@ static struct import *open_import(const struct import_caller *c, bool write, str
 	if (!i)
 		return NULL;
 	i->option.date = "mtime";
-	if (import_connect(i, false, f) == 0 && waiting_open(&i->review, c->home, write, f) == 0)
+	if (import_connect(i, f) == 0 && waiting_open(&i->review, c->home, write, f) == 0)
 		return i;
 	import_destroy(i);
 	return NULL;

@@ -8,6 +8,7 @@
 #include "cli/core/output/lines.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/letters.h"
+#include "cli/workshop/import/amounts.h"
 #include "cli/workshop/import/exported.h"
 #include "cli/workshop/import/machine_import.h"
 
@@ -20,6 +21,7 @@ struct reading {
 	unsigned good, bad;
 	json_t *linked;            /* exported_events(); NULL until the first exported event */
 	struct held members;
+	struct amounts amounts;
 };
 
 static void tell_line(struct reading *r, unsigned line, const struct fault *f)
@@ -35,11 +37,25 @@ static void tell_line(struct reading *r, unsigned line, const struct fault *f)
 			safe_sentence(lang_fault(&placed, words)));
 }
 
-static void line_refused(void *ctx, unsigned line, const struct fault *why)
+static bool line_refused(void *ctx, unsigned line, const struct fault *why)
 {
 	struct reading *r = ctx;
 	r->good--;
 	tell_line(r, line, why);
+	return true;
+}
+
+/* Drops the waiting events from the first amount that is in doubt. */
+static int check_amounts(struct reading *r, const struct fields *l, unsigned line, struct fault *f)
+{
+	struct batch *b = &r->i->batch;
+	const unsigned sent = (unsigned)b->result.acknowledged;
+	struct amount_seen first;
+	if (amounts_note(&r->amounts, l, line, sent + b->count, &first, f) == 0)
+		return 0;
+	if (first.place >= sent)
+		batch_truncate(b, first.place - sent);
+	return fault_prefix(f, "line %u", first.line);
 }
 
 /* -1: the connection to tracd is lost, or amounts of earlier lines are in doubt. */
@@ -55,7 +71,8 @@ static int take_event(struct reading *r, const char *text, size_t size, unsigned
 	struct fault bad = { 0 };
 	int rc = fields_from_json(&l, text, size, &bad);
 	if (rc == 0)
-		rc = made_id_add_fields(b->id_name, &l, &id, &bad) < 0
+		rc = check_amounts(r, &l, line, &bad) < 0
+			|| made_id_add_fields(b->id_name, &l, &id, &bad) < 0
 			|| given_id_resolve(b, &l, &d, &bad) < 0 ? -1
 			: batch_add_made(b, &l, &d, &id, line, &bad);
 	fields_clear(&l);
@@ -109,6 +126,8 @@ static int take_line(struct reading *r, const char *text, size_t size, unsigned 
 		size--;
 	if (!size || exported_is_cursor(text, size))
 		return 0;
+	if (batch_reserve(&r->i->batch, 1, f) < 0)
+		return -1;
 	json_t *exported = exported_parse(text, size);
 	const int rc = exported ? take_exported(r, exported, line, f)
 		: take_event(r, text, size, line, f);

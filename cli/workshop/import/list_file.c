@@ -55,7 +55,7 @@ static int connect_tracd(void *context, struct fault *f)
 	if (i->batch.client.fd >= 0)
 		return 0;
 	batch_close(&i->batch);
-	return import_connect(i, true, f);
+	return import_connect(i, f);
 }
 
 static int order_dates(void *context, struct list *l, const char *answer, struct fault *f)

@@ -46,6 +46,8 @@ struct import {
 	bool own_disks;             /* disks of an erasure log belong to its machine */
 	bool is_own_answer;         /* a person has just placed a wiped disk in that machine */
 	bool repeats_undone;        /* undone events are recorded again, as with --again */
+	bool is_typed;              /* the event is a row of a list, and no report of a tool */
+	uint64_t confirmed;         /* --confirm */
 	char commune[COMMUNE_SIZE + 1];
 	uint64_t rows;              /* number of rows from CSV and JSON lines */
 	unsigned taken_up;          /* recorded of files that waited for an inventory */
@@ -204,8 +206,12 @@ int import_add(struct import *i, const struct fields *l, const uint8_t id[EVENT_
  * open: the event was refused; with the client closed: the connection to tracd is lost. */
 int import_send(struct import *i, struct import_file *file, const struct fields *l,
 		const uint8_t id[EVENT_ID_SIZE], struct fault *f);
-/* Opens the batch, whose events then form one action in the history. waits: see batch_try(). */
-int import_connect(struct import *i, bool waits, struct fault *f);
+/* Opens the batch, whose events then form one action in the history. */
+int import_connect(struct import *i, struct fault *f);
+/* Announces the machines and the disks of all files, so that the hubs are asked once. */
+void import_expect(struct import *i);
+/* Calls batch_look(). */
+int import_look(const struct import *i, const char *identifier, struct view *v, struct fault *f);
 /* The path by which the history names the import; "" if there is none. */
 const char *import_path(const struct import *i);
 /* Counts an event of the file that tracd has recorded, now or before. */

@@ -38,7 +38,9 @@ static int check_alike(struct client *c, const struct found_device *d, struct fa
 {
 	char alike[TEXT_MAX + 1];
 	struct query k = { 0 };
+	client_avoid_hubs(true); /* A question to the hubs for each machine would take too long. */
 	device_alike(c, d->serial, alike);
+	client_avoid_hubs(false);
 	const struct life *l = *alike ? known_device(c, alike, &k) : NULL;
 	bool is_typed = l != NULL;
 	for (unsigned i = 0; l && i < l->ident_count; i++)
@@ -71,7 +73,7 @@ static int known_machine_check(const struct import *i, const struct found_device
 				"%.60s %.60s is a virtual machine. Run the inventory tool on the "
 				"physical computer, and dismiss this item", d->maker, d->model);
 	}
-	int rc = known_look(c, named, &v, f);
+	int rc = import_look(i, named, &v, f);
 	const struct life *l = rc == 0 && d->serial[0] ? life_meant(&v.lives, d->serial) : NULL;
 	const bool is_new = !v.lives.count;
 	struct fields own = { 0 };
@@ -292,11 +294,10 @@ struct group {
 	unsigned told, end;
 };
 
-static void on_told(void *ctx, const uint8_t id[EVENT_ID_SIZE], uint64_t index, bool is_new)
+static void on_told(void *ctx, uint64_t index, bool is_new)
 {
 	struct group *g = ctx;
 	struct machine *m = &g->i->machines.at[g->told++];
-	(void)id;
 	(void)index;
 	m->is_recorded = true;
 	import_told(&g->i->files.at[m->file[0]], is_new);

@@ -298,7 +298,7 @@ int reread_run(struct import *i, struct fault *f)
 {
 	struct reread r = { .i = i, .f = f };
 	i->added = json_object();
-	int rc = i->added ? import_connect(i, true, f) : fault_set(f, FAULT_IO, "no memory");
+	int rc = i->added ? import_connect(i, f) : fault_set(f, FAULT_IO, "no memory");
 	if (rc == 0
 	    && (waiting_open(&i->review, i->c->home, !i->dry, f) < 0 || reread_attachments(&r) < 0
 		|| reread_waiting(&r) < 0 || print_result(&r) < 0))

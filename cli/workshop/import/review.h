@@ -63,6 +63,8 @@ struct acceptance {
 	bool is_named;                     /* its questions stand below its name */
 	bool is_left;                      /* the person does not know enough yet: it waits on */
 	bool is_other;                     /* its serial is that of another device: serial=none */
+	bool was_refused;                  /* by a rule, which the acceptance overrides */
+	bool is_action;                    /* its row is completed from the history */
 	bool answers_remark;               /* the person judges the remark of the wipe */
 	unsigned alike;                    /* other items that this answer has settled */
 	char event[REFERENCE_MAX];         /* by accept_send(): what the item became */
@@ -93,6 +95,8 @@ void review_keep_day(const struct acceptance *a);
 /* After a refusal that is about a field of that kind: says it, and asks for another value. false:
  * it is about no field, or nobody answers. */
 bool review_ask_again(struct acceptance *a, const struct kind *k, struct fault *f);
+/* Shows the refusal of a rule, and returns true if a person wants the item recorded anyway. */
+bool review_ask_anyway(const struct fault *why);
 /* Asks why an item is left out. NULL with a fault: no answer. */
 const char *review_ask_reason(const struct waiting *r,
 			      const struct waiting_item *i, struct fault *f);

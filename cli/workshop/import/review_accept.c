@@ -80,34 +80,34 @@ static void review_take_machine(struct acceptance *a)
 
 /* --- sending it, also what was recorded before and taken back since --- */
 
-struct told {
-	uint64_t index;          /* of the event in the own log */
-	bool is_new;
-};
-
-static void on_told(void *ctx, const uint8_t id[EVENT_ID_SIZE], uint64_t index, bool is_new)
+/* Returns the acknowledgement of the main event among those from that number on. */
+static const struct acknowledgement *find_main(const struct batch *b, uint64_t first,
+					       const uint8_t id[EVENT_ID_SIZE])
 {
-	(void)id;
-	*(struct told *)ctx = (struct told){ index, is_new };
+	const struct acknowledgement *one;
+	for (uint64_t n = first; (one = batch_acknowledgement(b, n)); n++) {
+		if (!memcmp(one->id, id, EVENT_ID_SIZE))
+			return one;
+	}
+	return batch_acknowledgement(b, first);
 }
 
-/* Sends the event of the item. When an event with that id was recorded and taken back, id becomes
- * another one; while it is valid, an item that was decided before is refused. */
+/* Sends the event of the item, or its action. When an event with that id was recorded and taken
+ * back, id becomes another one; while it is valid, an item that was decided before is refused. */
 static int accept_send(struct acceptance *a, const struct fields *l, uint8_t id[EVENT_ID_SIZE],
 		struct fault *f)
 {
-	struct told told = { .is_new = true };
 	struct batch *b = &a->i->batch;
 	struct hash h;
-	b->listener.ctx = &told;
 	for (;;) {
-		b->listener.acknowledged = on_told;
-		const int sent = import_send(a->i, &a->file, l, id, f);
-		b->listener.acknowledged = NULL;
+		const uint64_t first = b->result.acknowledged;
+		const int sent = !a->is_action ? import_send(a->i, &a->file, l, id, f)
+			: action_add_fields(b, l, id, f) < 0 ? -1 : batch_send(b, f);
 		if (sent < 0)
 			return -1;
-		member_reference(b->member, b->epoch, told.index, a->event);
-		if (told.is_new)
+		const struct acknowledgement *told = find_main(b, first, id);
+		member_reference(b->member, b->epoch, told->index, a->event);
+		if (told->is_new)
 			return 0;
 		/* it is valid unless it was taken back; so is one that cannot be proved */
 		struct view v = { 0 };
@@ -117,7 +117,7 @@ static int accept_send(struct acceptance *a, const struct fields *l, uint8_t id[
 		view_clear(&v);
 		if (rc < 0)
 			return -1;
-		if (is_valid)
+		if (is_valid || fields_value(l, "id"))
 			return a->item->state == ITEM_WAITS ? 0 : review_decided(a->item, f);
 		/* an id that was taken back stays so: the next one is as fixed as the first */
 		hash_bytes(id, EVENT_ID_SIZE, &h);
@@ -476,25 +476,19 @@ static int record_file(struct acceptance *a, struct fault *f)
 	return rc;
 }
 
-static int send_of_action(void *acceptance, const struct fields *event,
-			  const uint8_t id[EVENT_ID_SIZE], struct fault *f)
-{
-	uint8_t own[EVENT_ID_SIZE];
-	memcpy(own, id, sizeof own);
-	return accept_send(acceptance, event, own, f);
-}
-
-/* A row may have the word of an action in place of a kind. That word implies no success here,
- * because the stored row lacks the cells that were empty or not read. */
 static int send_row(struct acceptance *a, struct fields *l, uint8_t id[EVENT_ID_SIZE],
 		    struct fault *f)
 {
-	const struct action_sink sink = { &a->i->batch, send_of_action, a, .is_id_final = true };
 	const char *word = fields_value(l, "kind");
-	if (!word || kind_by_name(word))
-		return accept_send(a, l, id, f);
-	fields_mark_empty(l, "result");
-	return action_record_fields(l, id, &sink, f);
+	const bool was_valid = a->was_refused || !a->item->line;
+	a->is_action = word && (!kind_by_name(word) || fields_value(l, STATED_DEVICE)
+				|| (was_valid && !recording_is_complete(a->i->commune, l)));
+	if (a->is_action && !was_valid)
+		fields_mark_empty(l, "result");
+	a->i->is_typed = !strcmp(a->item->format, "list");
+	const int rc = accept_send(a, l, id, f);
+	a->i->is_typed = a->is_action = false;
+	return rc;
 }
 
 /* Records the row of a list as it was read, with what is said of it. */
@@ -535,7 +529,7 @@ static int take_host(struct acceptance *a, struct fault *f)
 	if (!a->wipe || fields_device(&a->said))
 		return 0;
 	if ((fault_is(&why, wipe_order_unknown) && disk_is_own(&a->file.found, a->disk))
-	    || (fault_is(&why, remark_question) && a->item->likely))
+	    || ((fault_is(&why, remark_question) || a->was_refused) && a->item->likely))
 		return device_fields(&a->file.found.device, &a->said, f);
 	return 0;
 }
@@ -607,6 +601,33 @@ static int record_item(struct acceptance *a, const char *date, struct fault *f)
 
 /* --- the verb --- */
 
+/* To accept an item confirms the contradictions that it shows. */
+static int take_confirmation(struct acceptance *a, struct fault *f)
+{
+	uint64_t *confirmed = &a->i->batch.options.confirmed;
+	struct fault why;
+	fault_take(&why, FAULT_INPUT, a->item->why, a->item->why_parts);
+	a->was_refused = fault_is_refusal(&why, confirmed);
+	const int rc = warnings_read_codes(fields_value(&a->said, FIELD_CONFIRM), confirmed, f);
+	fields_drop(&a->said, FIELD_CONFIRM);
+	return rc;
+}
+
+/* Returns true if a person at a terminal confirms a further contradiction. */
+static bool ask_confirmation(struct acceptance *a, struct fault *f)
+{
+	uint64_t confirmable;
+	if (!fault_is_refusal(f, &confirmable) || !confirmable)
+		return false;
+	if (fault_is(f, MESSAGE_SIMILAR_SERIAL))
+		fault_prefix(f, "not recorded without confirm=%s",
+			     warning_code(WARNING_SIMILAR_NUMBER));
+	if (!review_ask_anyway(f))
+		return false;
+	a->i->batch.options.confirmed |= confirmable;
+	return true;
+}
+
 static int accept_one(struct acceptance *a, struct waiting_item *item,
 		      const struct review_request *args, struct fault *f)
 {
@@ -618,6 +639,8 @@ static int accept_one(struct acceptance *a, struct waiting_item *item,
 						 "Import that file with trac import", item->number);
 	}
 	int rc = fields_add_words(&a->said, review_kind(item), args->field, args->count, f);
+	if (rc == 0)
+		rc = take_confirmation(a, f);
 	const char *serial = fields_value(&a->said, "serial");
 	a->is_other = item->row && serial && answer_is_none(serial);
 	if (a->is_other)
@@ -642,7 +665,7 @@ static int accept_one(struct acceptance *a, struct waiting_item *item,
 		return -1;
 	do
 		rc = record_item(a, date, f);
-	while (rc < 0 && review_ask_again(a, review_kind(item), f));
+	while (rc < 0 && (ask_confirmation(a, f) || review_ask_again(a, review_kind(item), f)));
 	if (rc < 0)
 		return -1;
 	const unsigned number = item->number;

@@ -58,7 +58,7 @@ const char *review_likely(const struct waiting_item *i)
 {
 	struct fault why;
 	fault_take(&why, FAULT_INPUT, i->why, i->why_parts);
-	if (remark_is_asked(i))
+	if (remark_is_asked(i) || fault_is_refusal(&why, &(uint64_t){ 0 }))
 		return "";
 	return i->state != ITEM_WAITS || !i->line || i->row ? "" : i->likely ? "own"
 		: fault_is(&why, wiped_elsewhere) ? "none" : "";
@@ -558,6 +558,20 @@ bool review_ask_again(struct acceptance *a, const struct kind *k, struct fault *
 	if (!strcmp(name, "date"))
 		return take_date(a, *answer ? answer : before, f) == 0;
 	return fields_set(&a->said, name, answer, f) == 0;
+}
+
+bool review_ask_anyway(const struct fault *why)
+{
+	struct question q = { .ask = _("Record it anyway? yes or no: "),
+			      .help = _("Answer yes only if the event is true as it stands.") };
+	char answer[ANSWER_MAX];
+	struct fault ignored; /* The refusal is the error. */
+	bool is_yes = false;
+	if (!observer_can_ask())
+		return false;
+	observer_refuse_answer(why);
+	return observer_ask(&q, answer, &ignored) == 0
+	       && value_yes("", answer, &is_yes, &ignored) == 0 && is_yes;
 }
 
 /* --- why not --- */

@@ -169,7 +169,7 @@ int disk_holder_ask(const struct import *i, const struct report_disk *disk,
 	*out = (struct disk_holder){ 0 };
 	int rc = erasure ? wipe_ids_ask(i, disk, erasure, &out->ids, f) : 0;
 	if (rc == 0 && (*name || !erasure))
-		rc = known_look(&i->batch.client, name, &v, f);
+		rc = import_look(i, name, &v, f);
 	if (rc == 0)
 		rc = holder_find(&v, disk, out, f);
 	if (rc == 0 && erasure)

@@ -157,7 +157,7 @@ int wipe_order_find(const struct import *i, const struct import_file *file,
 	for (unsigned k = 0; rc == 0 && ms && zone_ms(ms) && k < 2; k++) {
 		const struct life_line *line;
 		struct view v = { 0 };
-		rc = names[k] ? known_look(&i->batch.client, names[k], &v, f) : 0;
+		rc = names[k] ? import_look(i, names[k], &v, f) : 0;
 		for (unsigned life = 0, n = 0;
 		     rc == 0 && (line = lives_next(&v.lives, &life, &n));) {
 			const Trac__Event *e = line->input->event;

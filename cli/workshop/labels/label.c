@@ -277,21 +277,22 @@ static int labels_tie(const char *home, struct labels *l, struct fault *f)
 		return fault_set(f, FAULT_IO, "not enough memory");
 	int rc = batch_open(b, home, f);
 	const bool is_optional = rc < 0 && l->is_url_learned;
+	for (unsigned k = i; k < l->count; k++)
+		batch_expect(b, is_to_tie(&l->at[k]) ? l->at[k].value : NULL);
 	for (; rc == 0 && i < l->count; i++) {
 		struct label *at = &l->at[i];
-		struct query k;
+		struct view v = { 0 };
 		if (!is_to_tie(at))
 			continue;
-		rc = query_run(&k,
-			       &(struct query_request){ .client = &b->client, .text = at->value },
-			       f);
-		const struct life *life = rc < 0 ? NULL : life_meant(&k.view.lives, at->value);
+		rc = batch_reserve(b, 1, f) < 0 ? -1 : batch_look(b, at->value, &v, f);
+		const struct life *life = rc < 0 ? NULL : life_meant(&v.lives, at->value);
 		const int ident = life ? life_ident(life) : -1;
-		if (rc == 0 && ident >= 0 && life->ident[ident].strength != WEAK)
+		if (rc == 0 && ident >= 0 && life->ident[ident].strength != WEAK
+		    && (!*life->holder || !life_is_here(life) || !strcmp(life->holder, b->member)))
 			rc = tie_life(b, l, at, life, f);
 		else if (rc == 0)
 			l->unknown++;
-		query_clear(&k);
+		view_clear(&v);
 	}
 	if (rc == 0)
 		rc = batch_send(b, f);
@@ -310,7 +311,7 @@ static int labels_tie(const char *home, struct labels *l, struct fault *f)
  * if tracd is stopped. */
 static void labels_describe(const char *home, struct labels *l)
 {
-	struct client client;
+	struct batch b;
 	struct member self;
 	struct fault f;
 	/* A node that is not admitted yet has no title. */
@@ -320,7 +321,9 @@ static void labels_describe(const char *home, struct labels *l)
 		home_member(home, l->workshop);
 	if (l->drawn == l->count)
 		return;
-	int rc = client_open(&client, home, &f);
+	int rc = batch_open(&b, home, &f);
+	for (const struct label *at = l->at; at < l->at + l->count; at++)
+		batch_expect(&b, at->is_word ? NULL : *at->device ? at->device : at->value);
 	for (unsigned i = 0; rc == 0 && i < l->count; i++) {
 		struct label *at = &l->at[i];
 		const char *device = *at->device ? at->device : at->value;
@@ -328,7 +331,7 @@ static void labels_describe(const char *home, struct labels *l)
 		struct view v = { 0 };
 		if (*at->model || at->is_word || (at->is_new && !*at->device))
 			continue;
-		rc = known_look(&client, device, &v, &f);
+		rc = batch_look(&b, device, &v, &f);
 		const struct life *life = rc == 0 ? life_meant(&v.lives, device) : NULL;
 		const struct life_input *identified = life ? life_identified(life) : NULL;
 		if (identified)
@@ -336,7 +339,7 @@ static void labels_describe(const char *home, struct labels *l)
 		set_model(at, brand, model);
 		view_clear(&v);
 	}
-	client_close(&client);
+	batch_close(&b);
 	if (rc < 0)
 		observer_notice(_("The labels may lack the device model, because tracd does not answer.\n"));
 }

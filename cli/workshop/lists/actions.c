@@ -51,7 +51,9 @@ int actions_find_columns(struct list *l, struct fault *f)
 	if (words->passed)
 		list_assign(l, words, "kind");
 	for (struct column *c = l->column; c < end; c++) {
-		if (!is_action_field(c) || (!has_action && strcmp(c->title, STATED_FAILED) != 0))
+		if (!is_action_field(c)
+		    || (!has_action && strcmp(c->title, STATED_FAILED) != 0
+			&& strcmp(c->title, FIELD_CONFIRM) != 0))
 			continue;
 		list_assign(l, c, c->title);
 		c->is.how = HOW_ADDED;
@@ -109,8 +111,7 @@ static int refuse_recorded(const struct batch *b, const struct fields *row,
 	return -1;
 }
 
-struct row {
-	struct list_plan *plan;
+struct action_row_state {
 	const struct made_id *made;
 	struct defaults defaults;
 };
@@ -118,11 +119,13 @@ struct row {
 static int add_event(void *context, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
 		     struct fault *f)
 {
-	const struct row *row = context;
-	struct list_plan *plan = row->plan;
+	struct list_plan *plan = context;
+	const struct action_row_state *row = plan->action_row;
 	struct defaults d = row->defaults;
 	struct fields own = { 0 };
 	const bool is_main = !memcmp(id, d.id, sizeof d.id);
+	if (plan->request->is_dry_run)
+		return recording_validate(plan->batch, event, f);
 	int rc = fields_copy(&own, event, f);
 	memcpy(d.id, id, sizeof d.id);
 	d.now_ms = clock_now_ms();
@@ -139,15 +142,19 @@ static int add_event(void *context, const struct fields *event, const uint8_t id
 int actions_add_row(struct list_plan *plan, const struct fields *fields, const struct defaults *d,
 		    const struct made_id *made, struct fault *f)
 {
-	const struct lists_request *q = plan->request;
-	struct row row = { plan, made, *d };
-	const struct action_sink sink = { plan->batch, q->is_dry_run ? NULL : add_event, &row,
-					  .is_id_final = true, .may_wait = true };
+	struct batch *b = plan->batch;
+	struct action_row_state row = { made, *d };
 	row.defaults.needs_details = false;
 	if (check_ignored_cells(&plan->list, fields, f) < 0
 	    || made_id_ask(&plan->batch->client, made, row.defaults.id, f) < 0)
 		return -1;
-	if (action_record_fields(fields, row.defaults.id, &sink, f) == 0)
+	plan->action_row = &row;
+	b->listener.add = add_event;
+	b->listener.ctx = plan;
+	const int rc = action_add_fields(b, fields, row.defaults.id, f);
+	b->listener.add = NULL;
+	plan->action_row = NULL;
+	if (rc == 0)
 		return 0;
 	return fault_is(f, statement_empty_result)
 		       ? refuse_recorded(plan->batch, fields, row.defaults.id, f)

@@ -98,7 +98,7 @@ struct list_rejects {
 	struct fault first;
 	unsigned spoilt; /* the rows that have an unreadable cell */
 	struct refused_row unreadable[ROWS_SHOWN_MAX];
-	unsigned refused; /* the rows that only tracd has refused */
+	unsigned refused; /* the rows that were refused when they were sent */
 	struct refused_row late[ROWS_WAIT_MAX];
 };
 
@@ -115,6 +115,7 @@ struct list_known {
 	uint64_t of_others; /* the rows of other lists of the folder that were recorded before */
 	uint64_t next;      /* New entries have at least this index. */
 	struct recorded_before before;
+	bool is_announced; /* The batch expects the identifiers of the rows. */
 };
 
 struct list_plan {
@@ -141,6 +142,7 @@ struct list_plan {
 	bool lacks_notes;                /* Storing the notes has failed, which stops the events. */
 	struct fields donors;            /* the numbers of the donors whose names are stored */
 	struct register_import *history; /* NULL unless the rows of a register were read */
+	const struct action_row_state *action_row; /* the state of actions.c during one row */
 	bool has_shown_columns;
 };
 
@@ -333,6 +335,8 @@ int known_find_list(struct list_plan *i, struct fault *f);
 void known_store_list(const struct list_plan *i);
 void known_explain_list(const struct list_plan *i);
 json_t *known_list_json(const struct list_plan *i);
+/* Announces the devices of the rows to the batch, so that the hubs get few questions. */
+int known_announce(struct list_plan *i, struct fault *f);
 /* Adds the questions about rows that are recorded with another donor, or on another day. */
 int known_check_rows(struct list_plan *i, struct fault *f);
 /* Adds the row to the batch, unless the log contradicts it. */

@@ -31,11 +31,12 @@
 #include "proto/event/reflect.h"
 #include "proto/history/history.h"
 #include "proto/tree/digest.h"
-#include "proto/wire/unpack.h"
 #include "store/private/imported_lists.h"
 
 /* Rows for which tracd is asked before one is found to be known. */
 #define ROWS_ASKED_MAX 20
+/* The identifiers of this many rows fit into the memory of an old computer. */
+#define ANNOUNCED_MAX 100000
 
 /* Returns the serial number or the IMEI, or with by_tag the inventory number of a row without. */
 static const char *name_of_row(const struct fields *l, bool by_tag)
@@ -242,7 +243,7 @@ static int ask_rows(struct list_plan *i, struct asked_rows *a, struct fault *f)
 		kept += !is_recorded[a->row_of[k]];
 	}
 	a->count = a->values = 0;
-	if (kept && devices_alike(c, a->value, kept, f) < 0)
+	if (kept && devices_alike(c, a->value, kept, true, f) < 0)
 		return -1;
 	for (unsigned k = 0; k < kept; k++)
 		is_full |= (a->value[k].is_known || a->value[k].has_others)
@@ -301,8 +302,25 @@ static void look(struct list_plan *i, const struct fields *l, bool by_tag, struc
 	if (!name || fields_value(l, "id") || !needs_lookup(i, name))
 		return;
 	i->known.asked++;
-	if (known_look_fields(&i->batch->client, l, name, v, &ignored) == 0)
-		batch_extend_view(i->batch, name, v, &ignored);
+	if (i->batch->queue)
+		batch_look_fields(i->batch, l, name, v, &ignored);
+}
+
+int known_announce(struct list_plan *i, struct fault *f)
+{
+	if (i->known.is_announced || !i->batch->queue)
+		return 0;
+	i->known.is_announced = true;
+	int got = list_again(&i->list, f) < 0 ? -1 : 1;
+	for (unsigned n = 0; got > 0 && n < ANNOUNCED_MAX; n++) {
+		struct fields l = { 0 };
+		got = list_next(&i->list, &l, f);
+		if (got < 0 && f->code == FAULT_INPUT)
+			got = 1;
+		batch_expect_fields(i->batch, &l);
+		fields_clear(&l);
+	}
+	return got < 0 ? -1 : 0;
 }
 
 static int correct(struct list_plan *i, const uint8_t wrong[EVENT_ID_SIZE],
@@ -495,7 +513,7 @@ static int check_row(struct list_plan *i, const struct fields *l, char since[TIM
 int known_check_rows(struct list_plan *i, struct fault *f)
 {
 	char since[TIME_TEXT] = "";
-	int rc = checks_all_rows(i) ? find_known(i, f) : 0;
+	int rc = known_announce(i, f) < 0 ? -1 : checks_all_rows(i) ? find_known(i, f) : 0;
 	if (rc == 0)
 		rc = list_again(&i->list, f);
 	for (unsigned n = 0; rc == 0 && !i->reading.corrects && n < ROWS_ASKED_MAX; n++) {
@@ -597,10 +615,9 @@ struct named {
 
 static void take_names(const struct batch *b, struct named *out)
 {
-	struct fault ignored;
-	Trac__Event *e = event_open(batch_event(b, out->at), &ignored);
+	const Trac__Event *e = batch_event(b, out->at);
 	out->serial[0] = out->tag[0] = out->maker[0] = out->imei[0][0] = out->imei[1][0] = '\0';
-	for (size_t k = 0; e && k < e->n_device; k++) {
+	for (size_t k = 0; k < e->n_device; k++) {
 		if (e->device[k]->kind == TRAC__IDENTIFIER_KIND__SERIAL && e->device[k]->maker)
 			snprintf(out->maker, sizeof out->maker, "%s", e->device[k]->maker);
 		if (e->device[k]->kind == TRAC__IDENTIFIER_KIND__SERIAL)
@@ -611,7 +628,6 @@ static void take_names(const struct batch *b, struct named *out)
 		else if (e->device[k]->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG)
 			snprintf(out->tag, sizeof out->tag, "%s", e->device[k]->value);
 	}
-	unpack_free(e);
 }
 
 /* Refuses an event whose serial only looks like that of a known device, or is that of one with
@@ -651,7 +667,6 @@ int known_check_alike(void *ctx, struct fault *f)
 	bool recorded[BATCH_EVENTS];
 	unsigned count = 0;
 	made_ids_recorded(&b->client, batch_made_id(b, 0), b->count, recorded);
-	/* from the end: a refused event moves those behind it */
 	for (unsigned at = b->count; at-- > 0;) {
 		named[count].at = at;
 		if (!recorded[at])
@@ -660,7 +675,7 @@ int known_check_alike(void *ctx, struct fault *f)
 			ident_query(named[count].serial, asked[count].value), count++;
 		if (at > 0 && count < ALIKE_ASKED_MAX)
 			continue;
-		if (devices_alike(&b->client, asked, count, f) < 0)
+		if (devices_alike(&b->client, asked, count, true, f) < 0)
 			return -1;
 		/* the inventory numbers of known devices are asked for together */
 		struct query q = { 0 };

@@ -476,7 +476,8 @@ int register_plan(struct list_plan *plan, struct fault *f)
 				       .questions = json_array(),
 				       .cells.unsaved.max = SIZE_MAX,
 				       .shelves.max = SIZE_MAX,
-				       .copies = { plan->batch, .corrected.max = SIZE_MAX } };
+				       .copies = { .batch = plan->batch },
+				       .corrected.max = SIZE_MAX };
 	if (q->connect(q->context, f) < 0)
 		return -1;
 	types_plan(plan);
@@ -524,6 +525,35 @@ static int store_notes(struct register_import *r, struct fault *f)
 	return rc;
 }
 
+/* The row is among the last ones that were added. */
+static bool note_refused(void *ctx, unsigned line, const struct fault *why)
+{
+	struct register_import *r = ctx;
+	struct register_row *row = r->newest;
+	while (row > r->row && row->line != line)
+		row--;
+	if (row->line != line)
+		return false;
+	row_forget_queued(r, row);
+	r->plan->count.good--;
+	r->outcome[COUNT_REFUSED]++;
+	reject_show(r->plan, r->plan->count.bad + 1, line, why);
+	return refuse_row(r, row, why, &(struct fault){ 0 }) == 0;
+}
+
+static int record_rows(struct register_import *r, struct fault *f)
+{
+	struct batch_listener *listener = &r->batch->listener;
+	const bool is_due = register_has_changes(r) || r->cells.has_new_hashes;
+	listener->refused = note_refused;
+	listener->ctx = r;
+	const int rc = is_due && visit_rows(r, row_plan_record, _("importing"), f) < 0
+			       ? -1
+			       : register_flush(r, f);
+	listener->refused = NULL;
+	return rc;
+}
+
 int register_apply(struct register_import *r, struct fault *f)
 {
 	/* The preview has counted the alarms. */
@@ -535,10 +565,7 @@ int register_apply(struct register_import *r, struct fault *f)
 		rc = row->is_renumbered && !row->is_refused ? row_renumber(r, row, f) : 0;
 		row->is_renumbered = false;
 	}
-	if (rc < 0 || store_notes(r, f) < 0
-	    || ((register_has_changes(r) || r->cells.has_new_hashes)
-		&& visit_rows(r, row_plan_record, _("importing"), f) < 0)
-	    || register_flush(r, f) < 0)
+	if (rc < 0 || store_notes(r, f) < 0 || record_rows(r, f) < 0)
 		return -1;
 	r->batch->result.known_before = r->outcome[COUNT_UNCHANGED];
 	return register_save_rows(r, f) < 0 ? -1 : record_details(r->plan, f);
@@ -560,6 +587,6 @@ void register_free(struct register_import *r)
 	json_decref(r->corrections);
 	buffer_clear(&r->cells.unsaved);
 	buffer_clear(&r->shelves);
-	buffer_clear(&r->copies.corrected);
+	buffer_clear(&r->corrected);
 	free(r);
 }

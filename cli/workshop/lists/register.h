@@ -147,6 +147,8 @@ struct register_import {
 	struct cell_hashes cells;
 	struct buffer shelves; /* the id of an arrival and its placement, for each shelf to store */
 	struct copies copies;
+	struct buffer corrected;     /* the ids of the events that the waiting copies replace */
+	struct register_row *newest; /* the last row that was added to the batch */
 };
 
 /* --- register_values.c: the meanings of statuses, results and donors --- */
@@ -348,6 +350,10 @@ int register_flush(struct register_import *r, struct fault *f);
  * row. */
 int register_find_former(struct register_import *r, struct fault *f);
 int register_save_rows(const struct register_import *r, struct fault *f);
+
+/* These two drop what waits to be stored for a row that a rule has refused. */
+void changes_forget(struct register_import *r, const struct register_row *row);
+void row_forget_queued(struct register_import *r, const struct register_row *row);
 
 /* --- register_outcome.c: the stock and the alarms after the import --- */
 

@@ -363,6 +363,23 @@ void changes_queue(struct register_import *r, const struct row_plan *p)
 	write_u8(&r->cells.unsaved, 0);
 }
 
+void changes_forget(struct register_import *r, const struct register_row *row)
+{
+	struct buffer *all = &r->cells.unsaved;
+	char name[NAME_SIZE];
+	fact_name(row->arrival, name);
+	for (size_t at = 0, size; at < all->used; at += size) {
+		char *entry = (char *)all->data + at;
+		size = strlen(entry) + 1;
+		size += strlen(entry + size) + 1;
+		if (strcmp(entry, name) != 0)
+			continue;
+		all->used -= size;
+		memmove(entry, entry + size, all->used - at);
+		return;
+	}
+}
+
 int changes_store(struct register_import *r, struct fault *f)
 {
 	const char *name = (const char *)r->cells.unsaved.data;

@@ -21,6 +21,7 @@ int row_renumber(struct register_import *r, const struct register_row *row, stru
 		.worker = "",
 		.target = row->former ? row->former : row->key,
 		.changes = &changes,
+		.consent.confirmed = r->batch->options.confirmed,
 	};
 	int rc = fields_say(&changes, f, imei ? "imei" : "serial",
 			    !row->former ? NULL
@@ -59,9 +60,11 @@ static int record_step(struct register_import *r, const struct row_step *s, unsi
 		return -1;
 	if (!s->old)
 		return 0;
-	if (s->changes.count)
+	if (s->changes.count) {
+		write_bytes(&r->corrected, line_id(s->old), EVENT_ID_SIZE);
 		return copies_add(&r->copies, s->old->input->event,
 				  &(struct amendment){ .changes = &s->changes }, f);
+	}
 	random_event_id(clock_now_ms(), id);
 	step_mark(id, ROW_CORRECTION);
 	return correction_add(r->batch, id, line_id(s->old), s->is_new ? s->id : NULL, f);
@@ -96,6 +99,20 @@ static void queue_shelf(struct register_import *r, const struct row_plan *p)
 	write_bytes(&r->shelves, &placed, sizeof placed);
 }
 
+void row_forget_queued(struct register_import *r, const struct register_row *row)
+{
+	const size_t size = EVENT_ID_SIZE + sizeof(struct placement);
+	changes_forget(r, row);
+	for (size_t at = 0; at < r->shelves.used; at += size) {
+		uint8_t *entry = r->shelves.data + at;
+		if (memcmp(entry, row->arrival, EVENT_ID_SIZE) != 0)
+			continue;
+		r->shelves.used -= size;
+		memmove(entry, entry + size, r->shelves.used - at);
+		return;
+	}
+}
+
 static int store_shelves(struct register_import *r, struct fault *f)
 {
 	struct placement placed;
@@ -113,10 +130,9 @@ static int store_shelves(struct register_import *r, struct fault *f)
 int register_flush(struct register_import *r, struct fault *f)
 {
 	if (batch_send(r->batch, f) < 0
-	    || (r->copies.corrected.used
-		&& requests_follow_names(r->home, &r->copies.corrected, f) < 0))
+	    || (r->corrected.used && requests_follow_names(r->home, &r->corrected, f) < 0))
 		return -1;
-	buffer_reset(&r->copies.corrected);
+	buffer_reset(&r->corrected);
 	if (!r->cells.unsaved.used)
 		return 0;
 	return private_begin(r->db, f) < 0
@@ -127,9 +143,11 @@ int register_flush(struct register_import *r, struct fault *f)
 int row_plan_record(struct register_import *r, const struct row_plan *p, struct fault *f)
 {
 	/* One request holds a whole row, so that no replacement counts without its correction. */
-	int rc = r->cells.unsaved.used > UNSAVED_MAX                   ? register_flush(r, f)
-		 : r->batch->count + 2 * ROW_STEPS + 5 >= BATCH_EVENTS ? batch_send(r->batch, f)
-								       : 0;
+	int rc = r->cells.unsaved.used > UNSAVED_MAX
+			 ? register_flush(r, f)
+			 : batch_reserve(r->batch, 2 * ROW_STEPS + 6, f);
+	r->newest = p->row;
+	r->batch->line = p->row->line;
 	for (unsigned k = 0; rc == 0 && k < sizeof p->links / sizeof *p->links; k++)
 		rc = p->links[k].count ? record_link(r->batch, &p->links[k], p->row->line, f) : 0;
 	if (rc == 0)
@@ -138,6 +156,7 @@ int row_plan_record(struct register_import *r, const struct row_plan *p, struct 
 		rc = record_step(r, &p->naming, p->row->line, f);
 	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++)
 		rc = record_step(r, &p->step[k], p->row->line, f);
+	r->batch->line = 0;
 	queue_shelf(r, p);
 	changes_queue(r, p);
 	return rc;

@@ -139,9 +139,11 @@ static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 			      .needs_details = !list_fixed(&i->list, "kind") };
 	struct fault why = { .code = FAULT_NONE };
 	struct batch *b = i->batch;
-	unsigned waiting = b->count;
 	struct made_id id;
 	struct buffer tried;
+	if (b->queue && batch_reserve(b, 2 * PLANNED_COUNT, f) < 0)
+		return -1;
+	const unsigned waiting = b->count;
 	if (row_make_id(i, l, &id, f) < 0 || row_take_sensitivity(i, l, f) < 0)
 		return -1;
 	if (!i->request->is_dry_run)
@@ -174,9 +176,6 @@ static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 	    && !recording_is_complete(i->commune, l)
 	    && (i->request->is_dry_run ? i->request->connect(i->request->context, f) == 0
 				       : b->client.fd >= 0)) {
-		if (batch_reserve(b, 2 * PLANNED_COUNT, f) < 0)
-			return -1;
-		waiting = b->count;
 		actions_mark_result(&i->list, l);
 		rc = actions_add_row(i, l, &d, &id, &why);
 	}
@@ -229,16 +228,17 @@ static int read_rows(struct list_plan *i, struct fault *f)
 /* --- rows that are refused when they are sent --- */
 
 /* Keeps the first ones, in the order of their lines. */
-static void note_refused(void *ctx, unsigned line, const struct fault *why)
+static bool note_refused(void *ctx, unsigned line, const struct fault *why)
 {
 	struct list_plan *i = ctx;
 	const unsigned last = ROWS_WAIT_MAX - 1;
 	unsigned at = i->reject.refused < last ? i->reject.refused : last;
 	if (i->reject.refused++ > last && i->reject.late[last].line < line)
-		return;
+		return true;
 	for (; at > 0 && i->reject.late[at - 1].line > line; at--)
 		i->reject.late[at] = i->reject.late[at - 1];
 	i->reject.late[at] = (struct refused_row){ line, *why };
+	return true;
 }
 
 /* Reads the list again for what the refused rows say: they were sent long after they were read. */
@@ -291,16 +291,15 @@ int rows_record(struct list_plan *i, struct fault *f)
 	b->listener.refused = note_refused;
 	b->listener.check = prepare_send;
 	b->listener.ctx = i;
-	b->options.amounts_checked = true;
-	b->options.refuses_second_exit = list_kind(&i->list) && !i->option.again;
+	if (i->option.again)
+		b->options.confirmed |= WARNING_BIT(WARNING_ALREADY_HERE);
 	i->known.next = b->result.next;
 	if (!i->request->is_dry_run)
 		old_rows_read(i);
-	int rc = read_rows(i, f);
+	int rc = known_announce(i, f) < 0 ? -1 : read_rows(i, f);
 	if (rc == 0)
 		rc = notes_store(i, f);
 	b->listener.refused = NULL;
 	b->listener.check = NULL;
-	b->options.amounts_checked = b->options.refuses_second_exit = false;
 	return rc < 0 || take_refused(i, f) < 0 ? -1 : record_details(i, f);
 }

@@ -472,9 +472,7 @@ static int correct_row(struct list_plan *plan, struct copies *copies, struct fie
 	const char *name = fields_device(row);
 	if (!former || !type || !name)
 		return 0;
-	int rc = known_look_fields(&plan->batch->client, row, name, &v, f) < 0
-			 ? -1
-			 : batch_extend_view(plan->batch, name, &v, f);
+	int rc = batch_look_fields(plan->batch, row, name, &v, f);
 	const struct life *life = rc == 0 ? life_of_fields(&v.lives, row, name) : NULL;
 	/* An answer applies once, so that a later edit or undo stays. */
 	if (life && (has_new_answer || plan->option.again || !has_had_type(plan, life, type)))
@@ -500,14 +498,14 @@ static bool has_answers(const struct list_plan *plan)
 int types_correct(struct list_plan *plan, struct fault *f)
 {
 	const struct lists_request *q = plan->request;
-	struct copies copies = { plan->batch, .corrected.max = SIZE_MAX };
+	struct copies copies = { .batch = plan->batch };
 	if (!has_answers(plan))
 		return 0;
 	/* A dry run works without tracd. */
 	if (q->connect(q->context, q->is_dry_run ? &(struct fault){ 0 } : f) < 0)
 		return q->is_dry_run ? 0 : -1;
 	random_event_id(clock_now_ms(), copies.edit);
-	int rc = list_again(&plan->list, f);
+	int rc = known_announce(plan, f) < 0 ? -1 : list_again(&plan->list, f);
 	for (int got = 1; rc == 0 && got != 0;) {
 		struct fields row = { 0 };
 		got = list_next(&plan->list, &row, f);
@@ -518,6 +516,5 @@ int types_correct(struct list_plan *plan, struct fault *f)
 		fields_clear(&row);
 	}
 	plan->count.retyping = 2 * copies.count;
-	buffer_clear(&copies.corrected);
 	return rc < 0 || q->is_dry_run ? rc : batch_send(plan->batch, f);
 }

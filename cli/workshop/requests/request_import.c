@@ -38,7 +38,7 @@ struct row {
 
 struct work {
 	struct request_import *im;
-	struct recording recording;
+	struct batch recording;
 	unsigned count, room;
 	struct row *row;       /* owned */
 	struct requests known; /* They were recorded before. A row takes each at most once. */
@@ -417,13 +417,13 @@ static int record_rows(struct work *w, struct fault *f)
 
 static int import_rows(struct work *w, struct fault *f)
 {
-	const struct recording_options options = { .is_dry_run = w->im->is_dry_run };
 	w->seen = json_object();
 	w->unclaimed = json_object();
-	const bool is_done = recording_open(&w->recording, w->im->by.home, &options, f) == 0
-			     && (w->im->list->has_devices || read_known(w, f) == 0)
+	const int rc = batch_open(&w->recording, w->im->by.home, f);
+	w->recording.options.is_dry_run = w->im->is_dry_run;
+	const bool is_done = rc == 0 && (w->im->list->has_devices || read_known(w, f) == 0)
 			     && read_rows(w, f) == 0 && record_rows(w, f) == 0;
-	recording_close(&w->recording);
+	batch_close(&w->recording);
 	for (unsigned i = 0; i < w->count; i++) {
 		fields_clear(&w->row[i].fields);
 		json_decref(w->row[i].refusal);

@@ -31,8 +31,8 @@ exits 0 trac alpha record - <<END
 {"action": "wiped", "serial": "$serial"}
 {"action": "tested", "serial": "$serial", "outcome": "passed"}
 END
-exits 0 trac alpha record sent $serial to=w$LAST --dry-run
-grep -q "nearest names of members: $LAST," "$WORK/err" || fail "$(<"$WORK/err")"
+exits 65 trac alpha record sent $serial to=w$LAST --dry-run
+grep -q "Did you mean $LAST?" "$WORK/err" || fail "$(<"$WORK/err")"
 exits 0 trac alpha record sent $serial to=$LAST
 
 say "the workshop and the hub show the device"

@@ -11,6 +11,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/api_lib.sh
 # shellcheck source=tests/bench/members.sh
 . tests/bench/members.sh
+confirming revoked_recipient
 need_built bench/many
 
 make_authority

@@ -71,7 +71,7 @@ curl_answers 403 GET /devices "${tls[@]}" --oauth2-bearer "$upload"
 curl_answers 403 GET "/devices?token=$read" "${tls[@]}"
 curl_answers 403 GET "/devices?token=$upload" "${tls[@]}"
 event='{"kind": "stocked", "serial": "5CG7300001", "maker": "HP", "place": "shop",
-	"commune": "31555"}'
+	"commune": "31555", "confirm": "not_arrived"}'
 curl_answers 403 POST /events "${tls[@]}" --oauth2-bearer "$read" --json "$event"
 curl_answers 403 POST /events "${tls[@]}" --oauth2-bearer "$upload" --json "$event"
 curl_answers 200 POST /events "${tls[@]}" --oauth2-bearer "$write" --json "$event"

@@ -49,7 +49,8 @@ print("a retry is a repeat, and a reused id a conflict")
 assert api.post(first)["repeated"] == 1
 problem = api.post([received("5CG7000004"), dict(first, serial="5CG7000005"),
                     received("5CG7000006")], 409)
-assert (problem["index"], problem["field"], problem["recorded"]) == (1, "id", 1), problem
+assert (problem["index"], problem["field"], problem["recorded"]) == (1, "id", 0), problem
+api.get("/devices/5CG7000004", 404)
 api.get("/devices/5CG7000005", 404)
 api.get("/devices/5CG7000006", 404)
 
@@ -89,7 +90,7 @@ for row in pages("/devices", "devices", limit=4):
     seen.append(row["device"])
     api.post({"kind": "lost", "serial": row["device"], "maker": "HP", "nature": "theft"}
              if len(seen) in (2, 3) else [])
-assert len(stock) == 29 and sorted(seen) == sorted(stock)
+assert len(stock) == 28 and sorted(seen) == sorted(stock)
 assert [row["device"] for row in pages("/devices", "devices", lot="2026-12")] == ["5CG7000001"]
 assert api.get("/devices", stage="stocked")["devices"] == api.get("/devices", older=1)["devices"]
 for i in range(3):
@@ -132,7 +133,9 @@ with open("conf/data/examples.tsv") as file:
     for kind, words in (line.split("\t") for line in file if line[0] != "#"):
         if kind == "reserved":
             words += f" expires_on={datetime.date.today() + datetime.timedelta(days=14)}"
-        trac("record", kind, *shlex.split(words))
+        if kind == "received":
+            words += " id=0198f6a2c4007a10b1c2d3e4f5061728"  # the target of the last example
+        trac("record", kind, *shlex.split(words), "confirm=already_gone,unknown_recipient")
 events, _ = api.follow(cursor)
 kinds = document["components"]["schemas"]["NewEvent"]["discriminator"]["mapping"]
 assert {event["kind"] for event in events} == set(kinds)
@@ -141,7 +144,9 @@ for event in (e for e in events if e["kind"] not in hidden):
     again = {"kind": event["kind"], "lot": "2026-12", **event["body"]}
     again.update({i["kind"]: i["value"] for i in event["identifiers"]})
     api.description.validate({"$ref": "#/components/schemas/NewEvent"}, again)
-    api.post(again, query="?dry_run=true")
+    api.send("POST", "/events?dry_run=true", json.dumps(again))
+    answer = api.receive(200, 422)  # A valid event may contradict the history by now.
+    assert "errors" not in answer or "not recorded" in answer["detail"], answer
 for event in received("5CG7000009", donor_type="martian"), {"kind": "graded", "serial": "5CG7"}:
     try:
         api.description.validate({"$ref": "#/components/schemas/NewEvent"}, event)

@@ -8,6 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received not_arrived already_gone foreign_asset_tag repeated
 
 # refused WORDS COMMAND...: the command must fail and print the words
 refused() {

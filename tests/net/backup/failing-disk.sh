@@ -16,6 +16,7 @@ fi
 . tests/net/lib.sh
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
+confirming never_received
 
 mkdir "$WORK/disk"
 mount -t tmpfs -o size=16m none "$WORK/disk"

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received
 
 DONOR=21310555400017
 # event KIND SERIAL MONTH-DAY FIELD=VALUE...

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received already_here other_maker unknown_request
 
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

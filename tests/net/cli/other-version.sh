@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 
 need_released
 EVENT=(record --quiet stocked serial=SERIAL0001 maker=HP place=shop date=2025-03-05 commune=31555)

@@ -16,6 +16,7 @@ fi
 . tests/net/api_lib.sh
 # shellcheck source=tests/net/erasure/reports.bash
 . tests/net/erasure/reports.bash
+confirming never_received
 
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

@@ -27,7 +27,8 @@ class Gifts(Operation):
     def prepare(self):
         self.receive()
         self.advice = []
-        self.events = [dict(GIFT, serial=serial, person='Yann ' + self.name)
+        self.events = [dict(GIFT, serial=serial, person='Yann ' + self.name,
+                            confirm='never_received')
                        for serial in self.serials]
 
     def count(self):

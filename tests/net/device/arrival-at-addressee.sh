@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+confirming disputed
 exec </dev/null
 network alpha beta
 

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 
 wipe=(level=clear technique=overwrite tool=nwipe verification=full)
 rec() { # NODE KIND DAY FIELD=VALUE...: records an event of March 2026
@@ -160,12 +161,11 @@ show beta PF0AGAIN3
 says 'To do: wipe the disk, because Atelier Garonne recorded a failed wipe'
 says 'ask that member to correct the record'
 
-say "what another workshop corrects has no effect, and says so"
+say "a workshop cannot correct the event of another"
 trac beta show --json "$failed" >"$WORK/json"
 id=$(sed -n 's/.*"id": "\([0-9a-f]*\)".*/\1/p' "$WORK/json" | head -n 1)
-rec beta corrected 15 "target=$id" reason=did_not_occur
+refused 65 unknown_event trac beta record corrected "target=$id" reason=did_not_occur
 show beta PF0AGAIN3
-says 'undone: "ERASURE FAILED" of 2026-03-11 (this correction has no effect:'
 says 'DATA ON IT: the wipe failed'
 
 say "nothing is offered where both are named, or look different: these are two disks"

@@ -9,6 +9,8 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+UNCONFIRMED=$BIN
+confirming not_arrived never_received already_gone disputed foreign_disk held_elsewhere not_counted
 network alpha beta
 
 failed() { arrive alpha "$1" 02; wipe alpha "$1" 03 failure; }
@@ -43,10 +45,11 @@ unchanged() {
 	record_of_alpha >"$WORK/after"
 	diff -u "$WORK/before" "$WORK/after" || fail "$1 changed the record of alpha"
 }
-# warned WORD COMMAND...
+# warned WORD COMMAND...: the event is refused for that reason, and is then confirmed
 warned() {
-	"${@:2}" 2>"$WORK/warning" || fail "not recorded: ${*:2}"
+	! (BIN=$UNCONFIRMED "${@:2}") &>"$WORK/warning" || fail "not refused: ${*:2}"
 	grep -q "$1" "$WORK/warning" || fail "no warning for ${*:2}: $(<"$WORK/warning")"
+	"${@:2}" || fail "not recorded: ${*:2}"
 }
 
 say "wipes, destructions and removals"
@@ -83,7 +86,7 @@ say "departures, returns and arrivals"
 warned "another workshop" give beta "$(serial 7)" 05
 give beta "$(serial 8)" 05
 tell beta "$(serial 9)" 12 returned reason=delivery_error
-warned "no shipment" tell beta "$(serial 10)" 04 received origin=network
+BIN=$UNCONFIRMED refused 0 "no shipment" tell beta "$(serial 10)" 04 received origin=network
 wipe beta "$(serial 10)" 05 success
 tell beta "$(serial 11)" 05 lost nature=theft
 arrive_other beta "$(serial 12)" 01

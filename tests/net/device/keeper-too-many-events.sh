@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+confirming repeated
 network alpha beta
 arrive alpha 5CG8001AAA 01
 wipe alpha 5CG8001AAA 02 failure

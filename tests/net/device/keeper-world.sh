@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+confirming never_received not_arrived already_gone foreign_disk
 network alpha beta gamma
 PYTHONDONTWRITEBYTECODE=1 tests/world/three_workshops.py "$BIN" "$WORK" "${1:-0:40}" ||
 	fail "see above"

@@ -10,6 +10,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/device/network.bash
 # shellcheck source=tests/net/device/phones.bash
 . tests/net/device/phones.bash
+confirming other_maker
 exec </dev/null
 network alpha beta
 serial=LGC0000002

@@ -53,20 +53,20 @@ for words in "stored place=shop" "received donor_type=company" \
 	# shellcheck disable=SC2086  # several fields
 	refused 65 already_gone trac lac record "$action" $LOST ${words#* } date=2026-03-09 --strict
 done
-exits 0 trac lac record received $LOST donor_type=company date=2026-03-09
+exits 65 trac lac record received $LOST donor_type=company date=2026-03-09
 grep -q "trac record returned $LOST reason=found" "$WORK/err" || fail "no advice: $(cat "$WORK/err")"
-exits 0 trac lac undo $LOST
 exits 0 trac lac record returned $LOST reason=found date=2026-03-09 --strict
 wipe lac $LOST 10 success
 tell lac $LOST 11 made_available mode=solidarity_sale price=60 "${HOUSEHOLD[@]}" --strict
 
-say "a reason that would count the device twice gets a warning, and can be corrected"
+say "a reason that would count the device twice must be confirmed, and can be corrected"
 for serial in $PARTNER $LENT; do
 	refused 65 wrong_reason trac lac record returned "$serial" reason=donated_back --strict
 done
 refused 65 wrong_reason trac lac record returned $SOLD reason=found --strict
 assert_json '.warnings[0].code == "wrong_reason"' \
-	trac lac record returned $PARTNER reason=donated_back date=2026-03-20 --json
+	trac lac record returned $PARTNER reason=donated_back date=2026-03-20 --json \
+	confirm=wrong_reason
 exits 0 trac lac edit "$(jq -r '.events[0].reference' "$WORK/out")" reason=from_partner
 tell lac $SOLD 20 returned reason=refunded --strict
 says "came back: given back by the partner" trac lac show $PARTNER

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received not_arrived already_here other_maker
 
 pc=(serial=5CG8123ABC maker=HP)
 disk=(medium.serial=S4EUNX0M715 medium.type=ssd medium.capacity_bytes=256GB)

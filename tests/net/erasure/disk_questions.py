@@ -210,7 +210,7 @@ def check_scripts(shop):
         change = ['disk_changed', pc, 'destination=to_stock', 'part=new']
         expect('old_disk=', shop.output('record', '--dry-run', *change).stderr)
         assert converse(shop, ['record', '--quiet', '--dry-run', *change], [], {}) == []
-        assert codes(shop, *change, '--strict', 'medium.type=ssd') == ['old_disk_unknown']
+        assert codes(shop, *change, 'medium.type=ssd') == ['old_disk_unknown']
         assert signed(shop, pc, 2) == ['medium_removed', 'upgraded new']
         assert device(shop, pc)['donor_data'] != 'erased'
         assert pc in json.dumps(shop.query('stock')['disks'])

@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/erasure/reports.bash
 . tests/net/erasure/reports.bash
+confirming wrong_reason
 
 make_authority
 make_node workshop shop --commune 31555

@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming already_gone unknown_recipient
 
 month=0
 # Each device has a month of its own, so that the indicators count it alone.

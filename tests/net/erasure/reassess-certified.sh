@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+confirming wrong_reason
 WEAK=5CG1000AA1 LENT=5CG2000BB2 GIVEN=5CG3000CC3 REPAIRED=5CG4000DD4 PARTNER=5CG5000EE5
 AGAIN=5CG6000FF6
 all=("$WEAK" "$LENT" "$GIVEN" "$REPAIRED" "$PARTNER" "$AGAIN")

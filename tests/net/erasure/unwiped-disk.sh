@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming foreign_disk
 
 # record ACTION SERIAL DAY FIELD...
 record() { exits 0 trac shop record "$1" "$2" date="2026-03-$3" "${@:4}"; }

@@ -10,6 +10,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
+confirming never_received not_counted
 
 PG_BIN=$(find /usr/lib/postgresql -maxdepth 2 -name bin 2>/dev/null | sort -V | tail -n 1)
 if [ ! -x "$BIN/tracd-sql" ] || [ ! -x "$PG_BIN/postgres" ]; then

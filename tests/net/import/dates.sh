@@ -103,12 +103,13 @@ write k.csv kind,date,serial,maker,place stocked,2025-02-03,DT0TEST101,HP,moon \
 exits 65 trac alpha import "$WORK/k.csv" </dev/null
 mapfile -t row < <(trac alpha review --json |
 	jq '.items[] | select(.file | endswith("k.csv")).number')
-refused 0 date=DATE trac alpha review --accept "${row[@]:0:3}" --date 2025-09-01 place=shop
+refused 0 date=DATE trac alpha review --accept "${row[@]:0:3}" --date 2025-09-01 place=shop \
+	confirm=not_arrived
 dated DT0TEST101 stocked 2025-02-03
 dated DT0TEST102 stocked 2025-09-01
 dated DT0TEST103 stocked 2025-09-01
-exits 0 trac alpha review --accept "${row[3]}" --date 2025-09-01 place=shop
+exits 0 trac alpha review --accept "${row[3]}" --date 2025-09-01 place=shop confirm=not_arrived
 dated DT0TEST104 stocked 2025-02-04
-exits 0 trac alpha review --accept "${row[4]}" date=2025-09-01 place=shop
+exits 0 trac alpha review --accept "${row[4]}" date=2025-09-01 place=shop confirm=not_arrived
 dated DT0TEST105 stocked 2025-09-01
 check_all

@@ -37,7 +37,7 @@ list 'Date;S/N;Marque' "$(day 9);5CG8301AAA;HP"
 for _ in 1 2; do import -q; done
 for n in 8 10; do
 	list 'Date;S/N;Marque' "$(day $n);5CG8301AAA;HP"
-	refused 65 'has already left' import
+	refused 65 'not recorded without confirm=' import
 done
 
 # log SERIAL DAY LINE...: imports the log of a laptop, with the other files of its drive

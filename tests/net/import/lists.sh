@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received not_arrived
 export TZ=UTC COLUMNS=100
 
 make_authority
@@ -157,7 +158,7 @@ size 11
 hasnt BA0TEST003
 item=$(trac alpha review --json | tr -d '\n' | sed 's/}, *{/}\n{/g' | grep moon |
 	sed -n 's/.*"number": \([0-9]*\),.*/\1/p')
-trac alpha review --accept "$item" place=storeroom >/dev/null
+trac alpha review --accept "$item" place=storeroom confirm=not_arrived >/dev/null
 has BA0TEST002 storeroom
 item=$(trac alpha review --json | tr -d '\n' | sed 's/}, *{/}\n{/g' | grep 'two serials' |
 	sed -n 's/.*"number": \([0-9]*\),.*/\1/p')

@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming already_gone
 export COLUMNS=100
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

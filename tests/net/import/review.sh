@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 export TZ=UTC
 bench=tests/vectors/bench
 
@@ -283,13 +284,14 @@ for typed in 'serial=5CG8123ABC, 5CG8123ABD' 'serial=5CG8123ABC/5CG8123ABD'; do
 done
 ! trac alpha review --accept "$two" serial=5CG8123ABC serial=5CG8123ABD 2>"$WORK/out" || fail "two are one"
 said 'is given twice'
-person '5CG8123ABC, 5CG8123ABD' 5CG8123ABC -- review --accept "$two"
+person '5CG8123ABC, 5CG8123ABD' 5CG8123ABC y -- review --accept "$two"
+said 'Record it anyway'
 said 'names several devices'
 said 'has another serial number: HP 5CG8123ABD'
 trac alpha show 5CG8123ABC --json >"$WORK/show"
 ! grep -q 5CG8123ABD "$WORK/show" || fail "two became one: $(cat "$WORK/show")"
 import "$WORK/two.csv"
-trac alpha review --accept "$(item 'in the same cell')" >/dev/null
+trac alpha review --accept "$(item 'in the same cell')" confirm=not_arrived >/dev/null
 [[ $(trac alpha show 5CG8123ABD) = *5CG8123ABD* ]] || fail "the second is lost"
 [ -z "$(item 5CG8123ABD)" ] || fail "it still waits: $(trac alpha review)"
 

@@ -38,8 +38,8 @@ printf '%s\n' 'kind,date,serial,maker,place' "stocked,2025-11-05,$cyrillic,HP,sh
 exits 65 trac alpha import "$WORK/list.csv"
 exits 0 trac alpha review --accept 1 "serial=$cyrillic"
 
-say "the application still proposes an answer for a wipe that 0.3.0 put on hold"
+say "the application asks about a wipe that 0.3.0 put on hold"
 start held
 enter_web held
-says 'do not belong to any device (1)' curl -s -b "$WORK/jar" -H 'Accept-Language: en' "${site:?}/"
+says 'Device unknown: record only the disk' curl -s -b "$WORK/jar" -H 'Accept-Language: en' "${site:?}/import/decide"
 check_all

@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/import/inbox.bash
 . tests/net/import/inbox.bash
+confirming not_counted
 
 make_authority
 for name in shop other; do

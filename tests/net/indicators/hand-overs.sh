@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received wrong_reason
 export TZ=UTC
 late_clock || exit 0
 
@@ -181,7 +182,7 @@ is_named() { prints 'reported number of recipient households' trac lille worksho
 if is_named; then fail "it has not"; fi
 taken_back='{"kind": "corrected", "target": "\1", "reason": "did_not_occur"}'
 sed -n "/made_available/s/.*\"id\": \"\(.*\)\"}/$taken_back/p" "$WORK/events" |
-	LD_PRELOAD=$LATE trac alpha record - >/dev/null
+	LD_PRELOAD=$LATE trac alpha record - &>/dev/null || (($? == 65)) # Some were undone before.
 wait_for 60 "alpha is named" is_named
 
 say "with the code of a beneficiary goes for whom the device was"

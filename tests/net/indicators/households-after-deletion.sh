@@ -14,6 +14,7 @@ parts=(four-years deleted-by-1.3.0 joins-later next-year next-year-undone next-y
 . tests/net/lib.sh
 # shellcheck source=tests/net/indicators/deletion.bash
 . tests/net/indicators/deletion.bash
+confirming unknown_request
 set_date 2027-02-15
 
 # indicators NODE GROUP: all indicators of that year, except the medians and those of today's stock

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received
 
 give() { # NODE SERIAL RECIPIENT_TYPE
 	trac "$1" record --quiet made_available serial="$2" maker=HP mode=donation department=46 commune=31555 \

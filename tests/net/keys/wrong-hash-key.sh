@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
+confirming never_received
 
 households_are() {
 	assert_json ".figures[0] | $1" trac shop indicators I03 --to 2026-10 --json

@@ -87,7 +87,7 @@ class Workload:
             'receive': lambda: shop.receive(serial, '--json'),
             'arrive': lambda: shop.run('record', 'received', serial, 'maker=HP', 'origin=network',
                                        '--json'),
-            'wipe': lambda: shop.wipe(serial, result, '--json'),
+            'wipe': lambda: shop.wipe(serial, result, 'confirm=repeated', '--json'),
             'send': lambda: shop.send(serial, other, '--json'),
             'give': lambda: shop.give(serial, '--json'),
         }[step]()

@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
+confirming never_received
 
 give_many() {
 	seq -f '{"kind":"made_available","serial":"5CG%g","maker":"HP","mode":"donation",

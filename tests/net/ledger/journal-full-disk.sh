@@ -16,6 +16,7 @@ fi
 . tests/net/lib.sh
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
+confirming never_received
 
 make_authority
 make_node workshop alpha --commune 31555

@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
+confirming never_received
 
 journal=$WORK/shop/store/journal
 trac shop init standalone --name shop --commune 31555 >/dev/null

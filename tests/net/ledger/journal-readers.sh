@@ -11,6 +11,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/ledger/journal.bash
 # shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
+confirming never_received
 
 make_authority
 make_node workshop alpha --commune 31555

@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
+confirming never_received
 journal=$WORK/alpha/store/journal
 # While this file exists, no background work commits the journal (held.c).
 export HOLD=$WORK/hold

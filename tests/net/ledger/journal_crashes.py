@@ -39,6 +39,7 @@ class Trial:
     def give(self):
         serial = f'5CG8{next(self.numbers):05}Z'
         if self.run_until_crash('record', 'made_available', 'serial=' + serial, 'maker=HP',
+                                'confirm=never_received',
                                 'mode=donation', 'recipient_type=final_user', 'public=low_income',
                                 'department=81', 'person=Odile Petit'):
             self.acknowledged.append(serial)

@@ -17,6 +17,7 @@ fi
 . tests/net/lib.sh
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
+confirming never_received
 
 build_obstacles
 # The authority is stopped, so that no peer can bring back a lost event.

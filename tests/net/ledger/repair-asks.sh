@@ -8,6 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 
 DATA=$WORK/authority/store/data.mdb
 # answer WORD: runs a repair in a terminal and types the word

@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/node/alone.bash
 . tests/net/node/alone.bash
+confirming not_arrived
 
 bench() {
 	PYTHONPATH+=:tests/net/privatedb \

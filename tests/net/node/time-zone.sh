@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/node/zones.bash
 . tests/net/node/zones.bash
+confirming not_arrived
 
 # has_time NODE DEVICE KIND TIME
 has_time() {

@@ -9,6 +9,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming already_here repeated
 
 command -v chromium >/dev/null || { say "missing: chromium, so the page /verify is not tested"; exit 0; }
 PAGE=$(realpath "$BUILD/verify.html")

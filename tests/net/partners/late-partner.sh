@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming disputed
 
 rec() { # NODE KIND FIELD=VALUE...
 	trac "$1" record --json --kind "${@:2}" >"$WORK/out" 2>&1 ||

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived not_counted
 
 NAME=Kowalczyk
 day=(date=2025-03-05T10:00:00Z commune=59350)

@@ -9,6 +9,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received repeated
 
 NAME=Kowalczyk
 NODES=(authority lille lyon alpha beta)

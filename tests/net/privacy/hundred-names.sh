@@ -7,6 +7,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received not_arrived already_gone already_here other_maker \
+	repeated unknown_recipient
 
 make_authority
 for name in alpha beta; do

@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received not_arrived
 
 # shown TEXT... and hidden TEXT...: in the last output
 shown() { for text; do grep -qF "$text" "$WORK/out" || fail "no $text in: $(<"$WORK/out")"; done; }

@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received
 installed strace || { say "missing: strace"; exit 0; }
 
 gift=(record -q made_available maker=HP mode=donation recipient_type=final_user public=low_income

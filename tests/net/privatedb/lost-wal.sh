@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/privatedb/wal.bash
 . tests/net/privatedb/wal.bash
+confirming never_received
 
 crash() { { kill -KILL "$(pid_of shop)" && wait "$(pid_of shop)"; } 2>/dev/null || true; }
 is_empty() { [ "$(stat -c %s "$db-wal")" -le 8272 ]; }

@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
+confirming never_received not_arrived reserved
 
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/privatedb/wal.bash
 . tests/net/privatedb/wal.bash
+confirming never_received
 is_gone() { ! grep -rqai "$1" "$WORK/shop/bench"; }
 remains='a copy of deleted data remains'
 has_alert() { json_matches "any(.alerts[]; tostring | test(\"$remains\"))" trac shop status --json; }

@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/privatedb/wal.bash
 . tests/net/privatedb/wal.bash
+confirming never_received
 
 # add NAME: that name is then only in the WAL
 add() {

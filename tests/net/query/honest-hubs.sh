@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/query/donor.bash
 . tests/net/query/donor.bash
+confirming not_arrived
 
 make_network alpha beta
 stop metz

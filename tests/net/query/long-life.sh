@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived repeated
 
 EVENTS=4000
 
@@ -22,7 +23,7 @@ say "one device, $EVENTS events"
 			$((i / 3600)) $((i / 60 % 60)) $((i % 60))
 	done
 } >"$WORK/rows.csv"
-timeout 20 "$BIN/trac" --home "$WORK/alpha" import --quiet "$WORK/rows.csv" >"$WORK/out" 2>&1 ||
+trac alpha import --quiet "$WORK/rows.csv" >"$WORK/out" 2>&1 ||
 	fail "the import: $(tail -n 3 "$WORK/out")"
 
 say "it answers while it folds, here and at the authority"

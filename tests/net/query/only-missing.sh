@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/query/donor.bash
 . tests/net/query/donor.bash
+confirming not_arrived
 DEVICES=${DEVICES:-1000}
 
 make_network alpha beta

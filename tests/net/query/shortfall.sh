@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/query/donor.bash
 . tests/net/query/donor.bash
+confirming not_arrived
 need_built liar/tracd
 LIAR=$(cd "$BUILD/liar" && pwd)
 

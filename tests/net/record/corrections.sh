@@ -31,7 +31,7 @@ done
 refused 65 "edited since" withdraw "to b"
 withdraw F1 --strict
 counts I30 0
-warns already_undone withdraw F1
+refused 65 already_undone withdraw F1
 
 say "a wipe is withdrawn by its id after an edit of the serial number"
 arrive 5CG8303CCC 1 && wipe 5CG8303CCC 2 id=wipe-1
@@ -60,8 +60,8 @@ say "corrections that cannot mean what they say"
 ready 5CG8305EEE && ready PF3333CCCC && arrive 8CC5505FFF 1 id=other
 code=$(new_request "Ana Exemple")
 give 5CG8305EEE 10 id=gift "need=$code"
-warns unknown_event withdraw 0198f6a2c4007a10b1c2d3e4f5061728
-warns unrelated_replacement trac shop record corrected reason=incorrect_data target=gift \
+refused 65 unknown_event withdraw 0198f6a2c4007a10b1c2d3e4f5061728
+refused 65 unrelated_replacement trac shop record corrected reason=incorrect_data target=gift \
 	replacement=other
 
 say "a hand-over cannot come back once another device has met its request"
@@ -74,7 +74,7 @@ say "a restore that is dated before its undo has no effect, and says so"
 arrive 5CG8399XYZ 1 -q
 wipe 5CG8399XYZ 2 id=early-wipe -q
 withdraw early-wipe id=early-undo
-warns already_undone withdraw early-undo "date=$(day 3)"
+refused 65 already_undone withdraw early-undo "date=$(day 3)"
 exits 0 withdraw early-undo --strict
 assert_json '.devices[0].data == "erased"' trac shop show 5CG8399XYZ --json
 check_all

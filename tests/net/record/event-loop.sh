@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived already_here repeated
 
 alive() { kill -0 "$(pid_of "$1")" 2>/dev/null; }
 

@@ -51,9 +51,10 @@ has_effect() {
 
 say "a wrong maker is noticed in the log of the wipe"
 comes 5CG1001AAA Dell
-nwipe lac 5CG1001AAA 03 good
+! nwipe lac 5CG1001AAA 03 good || fail "the log makes a second device"
 grep -q 'in stock under another maker' "$WORK/import" || fail "no warning: $(<"$WORK/import")"
 exits 0 trac lac edit 5CG1001AAA maker=HP
+nwipe lac 5CG1001AAA 03 good
 stock_has lac 5CG1001AAA erased
 
 say "the addressee corrects the maker and the number"
@@ -72,7 +73,8 @@ stock_has pont 5CG1008AAA erased
 assert_json '.limbo == []' trac lac overdue --json
 
 say "the second laptop under one number takes no wipe with it"
-comes 5CG1004AAA && comes 5CG1004AAA && second=$REF && wiped 5CG1004AAA
+comes 5CG1004AAA && comes 5CG1004AAA HP confirm=already_here,repeated && second=$REF
+wiped 5CG1004AAA
 exits 0 trac lac edit "$second" serial=5CG7340KM2
 stock_has lac 5CG1004AAA erased
 stock_has lac 5CG7340KM2 unknown
@@ -166,10 +168,12 @@ exits 0 trac lac edit "$REF" date=2026-03-01
 exits 0 trac lac edit 5CG4002AAA device_type=other
 assert_json '.devices[0].type == "other"' trac lac show 5CG4002AAA --json
 assert_json '.warnings[0] | .code == "unknown_recipient" and .nearest[0] == "pont"' \
-	trac lac record sent 5CG4002AAA recipient=pnot nature=ownership --dry-run --json
-exits 65 trac lac record sent 5CG4002AAA recipient=pnot nature=ownership --strict
+	trac lac record sent 5CG4002AAA recipient=pnot nature=ownership --dry-run --json \
+	confirm=unknown_recipient
+exits 65 trac lac record sent 5CG4002AAA recipient=pnot nature=ownership
 assert_json '.warnings[0].nearest[0] == "pont"' \
-	trac lac record sent 5CG4002AAA recipient=Pont nature=ownership --dry-run --strict --json
+	trac lac record sent 5CG4002AAA recipient=Pont nature=ownership --dry-run --json \
+	confirm=unknown_recipient
 
 say "the application does the same"
 tests/net/web/late_corrections.py "$BIN" "$WORK/lac" || fail "see above"

@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming already_gone repeated wrong_reason
 trac alpha init standalone --name alpha --commune 31555 >/dev/null
 start alpha
 record() { trac alpha record "$@"; }

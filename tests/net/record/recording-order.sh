@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+confirming already_gone never_left
 exec </dev/null
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

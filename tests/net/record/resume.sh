@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived not_counted
 
 # lines FROM TO: prints events
 lines() {
@@ -71,7 +72,7 @@ start alpha
 : >"$WORK/back"
 wait "$attaching" || fail "the file is not attached"
 trac alpha attach --get "$(cut -d: -f1 "$WORK/attached")" "$WORK/photo" || fail "it is not there"
-printf '%s\n' serial=SCAN1 HP stocked shop '' '' q >&"$in"
+printf '%s\n' serial=SCAN1 HP received donor school '' laptop '' q >&"$in"
 cat <&"$out" >"$WORK/scanned" || true
 wait "$scanning" || fail "trac scan: $(cat "$WORK/scanned")"
 own_size_is 5

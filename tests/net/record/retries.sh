@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 export TZ=UTC
 late_clock || exit 0
 

@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received unknown_recipient
 
 send() { trac alpha record transfer_sent serial="$1" maker=HP recipient="$2" nature=ownership; }
 is_sent_to() {

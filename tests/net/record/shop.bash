@@ -38,3 +38,8 @@ warns() {
 	refused 65 "$1" "${@:2}" --strict
 	assert_json "[.warnings[].code] == [\"$1\"]" "${@:2}" --dry-run --json
 }
+# contradicts CODE COMMAND...: the event is refused, unless it confirms that warning
+contradicts() {
+	refused 65 "confirm=$1" "${@:2}"
+	assert_json "[.warnings[].code] == [\"$1\"]" "${@:2}" "confirm=$1" --dry-run --json
+}

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A typed number gets a warning if it never arrived, or belongs to another device.
+# A typed number is refused if it never arrived, or belongs to another device.
 # area: record
 # cost: light
 set -euo pipefail
@@ -18,26 +18,23 @@ say "work on a mistyped number names the device that has arrived"
 arrive PF1ABC23 1 asset_tag=INV-4711
 arrive CND7421KQX 1 lot=L1
 for typed in PF1ABC32 FP1ABC23 PFIABC23 PF1ABC2 PF1ABD23; do
-	refused 65 not_arrived wipe $typed 2 --strict
-	assert_json '[.warnings[].code] == ["not_arrived"]' wipe $typed 2 --json
+	contradicts not_arrived wipe $typed 2
 	json_matches '.warnings[0].nearest == ["PF1ABC23"]' cat "$WORK/out" || fail "$(<"$WORK/out")"
 done
-tolerates '["not_arrived"]' wipe PF1ABC32 3
-json_matches '.warnings[0].nearest == ["PF1ABC23"]' cat "$WORK/out" || fail "$(<"$WORK/out")"
-refused 0 'PF1ABC32 has not arrived here. Did you mean PF1ABC23?' wipe PF1ABC32 2
-refused 0 'Did you mean CND7421KQX?' give CND7421KXQ 2
-refused 0 'ZZ99887766 has not arrived here. Check the number' wipe ZZ99887766 2
-assert_json '.warnings[0] | has("nearest") | not' wipe ZZ99887767 2 --json
+refused 65 'Did you mean PF1ABC23?' wipe PF1ABC32 2
+refused 65 'Did you mean CND7421KQX?' give CND7421KXQ 2
+refused 65 'trac record received ZZ99887766' wipe ZZ99887766 2
+assert_json '.warnings[0] | has("nearest") | not' wipe ZZ99887767 2 confirm=not_arrived --json
 
 say "the numbers of another device"
 tolerates '[]' wipe_disk PF1ABC23 3 WX12345678
 tolerates '[]' wipe_disk PF1ABC23 4 WX12345678
-warns foreign_disk wipe_disk CND7421KQX 5 WX12345678
-warns foreign_disk wipe_disk CND7421KQX 2 WX12345678
-refused 0 'That device is PF1ABC23.' wipe_disk CND7421KQX 5 WX12345678 --dry-run
-warns device_as_disk wipe_disk CND7421KQX 5 PF1ABC23
-tolerates '["device_as_disk"]' wipe_disk CND7421KQX 5 CND7421KQX --dry-run
-warns foreign_asset_tag arrive 5CG3000CCC 5 asset_tag=INV-4711
+contradicts foreign_disk wipe_disk CND7421KQX 5 WX12345678
+contradicts foreign_disk wipe_disk CND7421KQX 2 WX12345678
+refused 65 'trac show PF1ABC23' wipe_disk CND7421KQX 5 WX12345678
+contradicts device_as_disk wipe_disk CND7421KQX 5 PF1ABC23
+contradicts device_as_disk wipe_disk CND7421KQX 5 CND7421KQX
+contradicts foreign_asset_tag arrive 5CG3000CCC 5 asset_tag=INV-4711
 tolerates '[]' arrive 5CG3000CCC 5 asset_tag=INV-4712
 
 say "a disk may move, and an earlier wipe may be entered late"
@@ -52,14 +49,14 @@ event='{"kind": "data_erased", "id": "wipe-1", "serial": "5CG3000CCD",
 	"result": "success"}'
 WARNED='[.warnings[] | .code, .other_device // .nearest[0]]
 	== ["foreign_disk", "CND7421KQX", "not_arrived", "5CG3000CCC"]'
-jq -c . <<<"$event" >"$WORK/wipe.jsonl"
-api 422 POST '/events?strict=true' "$event"
+jq -c '.confirm = "foreign_disk,not_arrived"' <<<"$event" >"$WORK/wipe.jsonl"
+api 422 POST /events "$event"
 for _ in first retry; do
 	assert_json "$WARNED" trac shop record - --json <"$WORK/wipe.jsonl"
 done
 
-say "an import gets none of them"
+say "so does an import"
 jq -c --arg day "$(day 9)" '.id = "wipe-2" | .serial = "5CG3000CCE" | .date = $day' <<<"$event" \
 	>"$WORK/other.jsonl"
-assert_json '.recorded == 1 and .warnings == []' trac shop import "$WORK/other.jsonl" --json
+refused 65 not_arrived trac shop import "$WORK/other.jsonl"
 check_all

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming never_received not_arrived
 export TZ=UTC
 
 make_authority
@@ -130,7 +131,7 @@ printf '%s\n' S5CG7777XYZ made_available made_available 'vente solidaire' 20 '' 
 grep -q '20.00 EUR' "$WORK/scan" || fail "20 is not 20 euros: $(cat "$WORK/scan")"
 shows 5CG7777XYZ '20.00 EUR'
 {
-	printf '%s\n' 5CG7777XYZ audited choux réemploi '' '' quit |
+	printf '%s\n' 5CG7777XYZ audited audited choux réemploi '' '' quit |
 		LC_ALL='' LC_MESSAGES=fr_FR.UTF-8 trac alpha scan >"$WORK/scan"
 } 2>"$WORK/warnings"
 grep -A1 'choux' "$WORK/scan" | grep -q '1.réemploi, 2.pièces, 3.DEEE' ||

@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/record/shop.bash
 . tests/net/record/shop.bash
+confirming already_gone unknown_request
 
 stock_is() { assert_json "[.devices[] | $1] | sort == $2" trac shop stock --json; }
 effects() { assert_json "[.effects[].code] == $1" trac shop "${@:2}" --json; }

@@ -8,6 +8,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming already_gone already_here leaves_again never_left repeated request_met still_away \
+	unknown_recipient wrong_reason
 
 make_authority
 make_node workshop alpha --commune 31254
@@ -19,7 +21,7 @@ while read -r kind example; do
 	[[ $kind == \#* || -z $kind ]] && continue
 	count=$((count + 1))
 	eval "words=($example)"   # our own file; eval keeps quoted text together
-	# shellcheck disable=SC2154  # eval sets it
+	[ "$kind" != received ] || words+=(id=0198f6a2c4007a10b1c2d3e4f5061728) # a later target
 	trac alpha record "$kind" "${words[@]}" >"$WORK/out" 2>&1 ||
 		fail "$kind $example: $(cat "$WORK/out")"
 	trac alpha record --help "$kind" >"$WORK/help"
@@ -36,6 +38,8 @@ count=0
 while read -r _ _ kind example; do
 	count=$((count + 1))
 	eval "words=($example)"
+	# The English example has withdrawn the same target.
+	[ "$kind" != rectifié ] || trac alpha undo -q alpha/29
 	trac alpha record "$kind" "${words[@]}" >"$WORK/out" 2>&1 ||
 		fail "$kind $example: $(cat "$WORK/out")"
 	LANGUAGE=fr trac alpha record --help "$kind" >"$WORK/help"

@@ -43,14 +43,14 @@ say "a device that only a hub knows to be at another workshop"
 exits 0 trac beta record received serial=5CG8BETA01 "${ARRIVAL[@]}"
 wait_for 20 "lille holds the arrival" field_is lille entries 1
 wait_for 20 "alpha reaches lille" trac alpha show 5CG8BETA01
-exits 65 trac alpha record --strict made_available serial=5CG8BETA01 "${SALE[@]}"
-field_is alpha own_size 0 || fail "strict mode has recorded the sale"
-refused 0 'warning: 5CG8BETA01: held by another workshop' \
+refused 65 '5CG8BETA01: held by another workshop' \
 	trac alpha record made_available serial=5CG8BETA01 "${SALE[@]}"
+field_is alpha own_size 0 || fail "the sale is recorded"
 
 say "an unknown device, a second sale, and a loan that becomes a sale"
-warns '["never_received", "not_erased"]' made_available serial=5CG8NONE01 "${SALE[@]}"
-warns '["already_gone"]' made_available serial=5CG8NONE01 "${SALE[@]}"
+warns '["never_received", "not_erased"]' made_available serial=5CG8NONE01 "${SALE[@]}" \
+	confirm=never_received
+warns '["already_gone"]' made_available serial=5CG8NONE01 "${SALE[@]}" confirm=already_gone
 warns '[]' received serial=5CG8LOAN01 "${ARRIVAL[@]}"
 warns '[]' made_available serial=5CG8LOAN01 maker=HP mode=loan "${SALE[@]:3}"
 warns '[]' made_available serial=5CG8LOAN01 "${SALE[@]}"
@@ -58,7 +58,8 @@ warns '[]' made_available serial=5CG8LOAN01 "${SALE[@]}"
 say "an event is judged by the earlier events of its request"
 arrival=$(event received id=R-1 serial=5CG8SAME01 "${ARRIVAL[@]}")
 posts 200 "[$arrival, $(event made_available id=S-1 serial=5CG8SAME01 "${SALE[@]}"),
-	$(event made_available id=S-2 serial=5CG8SAME01 "${SALE[@]}")]"
+	$(event made_available id=S-2 serial=5CG8SAME01 "${SALE[@]}" \
+		confirm=already_gone,repeated)]"
 json_matches '[.warnings[] | [.index, .code]] == [[2, "already_gone"], [2, "repeated"]]' \
 	cat "$WORK/out" || fail "the warnings are $(cat "$WORK/out")"
 

@@ -11,6 +11,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
+confirming not_arrived
 
 record() {
 	trac "$1" record --quiet --kind received serial="$2" maker=HP origin=external \

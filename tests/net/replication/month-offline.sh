@@ -8,6 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 
 record() {
 	LATE_S=$3 LD_PRELOAD=$LATE trac "$1" record --quiet --kind stocked serial="$2" \

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 
 # join NAME PORT DELAY [PACKET_MAX]: starts a workshop that reaches the authority over
 # such a connection

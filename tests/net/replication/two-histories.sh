@@ -8,6 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 
 record() {
 	trac alpha record --quiet --kind stocked serial="$1" maker=HP place=shop \

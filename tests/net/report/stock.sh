@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+confirming not_arrived
 network alpha beta
 enter_web beta
 page() { curl -sf -b "$WORK/jar" -H 'Accept-Language: en' "$site$1"; }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Each existing request counts once, whichever rows cite it, and the other rows get a warning.
+# Each existing request counts once, whichever rows cite it, and the other rows must be confirmed.
 # area: requests
 # cost: light sanitized
 set -euo pipefail
@@ -27,11 +27,11 @@ row() { say "made_available,$1,donation,final_user,low_income,31,$2,$(days_ago "
 	row 5CG2000AAA "$code" 2
 	row 5CG3000AAA no-such-request 1
 } >"$WORK/rows.csv"
-trac alpha import "$WORK/rows.csv" >"$WORK/said" 2>&1
-prints "has already met this request" cat "$WORK/said"
-prints "has no such request" cat "$WORK/said"
+refused 65 "has already met this request" trac alpha import "$WORK/rows.csv"
+refused 65 "has no such request" trac alpha import "$WORK/rows.csv"
+exits 0 trac alpha import "$WORK/rows.csv" --confirm request_met,unknown_request
 prints 2/2 indicator alpha I03n
-refused 65 "no such request" trac alpha record --strict made_available 5CG4000AAA mode=donation \
+refused 65 "no such request" trac alpha record made_available 5CG4000AAA mode=donation \
 	recipient_type=final_user public=low_income department=31 need=no-such-request
 
 say "the second hand-over meets the request once the first is undone"

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 
 record() {
 	trac "$1" record --quiet --kind stocked serial="$2" maker=HP place=shop \

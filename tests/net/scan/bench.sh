@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming unknown_recipient
 
 make_authority
 make_node workshop alpha --commune 31555
@@ -124,7 +125,8 @@ field_is alpha own_size 4 || fail "half an event is recorded"
 
 say "what was scanned in one breath keeps its order"
 scan 5CGORDER01 HP received '' company '' laptop 5CGORDER01 audited reuse '' \
-	5CGORDER01 stocked '' 5CGORDER01 graded a 5CGORDER01 transfer_sent beta ownership \
+	5CGORDER01 stocked '' 5CGORDER01 graded a \
+	5CGORDER01 transfer_sent 13002526500013 ownership \
 	5CGORDER01 lost loss '' ||
 	fail "$(cat "$WORK/out")"
 said 'recorded: 6 events'

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 export XDG_STATE_HOME=$WORK/state
 
 # scan NODE LINE...: runs the dialogue; its output is in $WORK/out
@@ -70,6 +71,7 @@ say "what is no answer: the same code again, the next device, a misread one"
 scan alpha CZC6TST888 CZC6TST888 CZC6TST889 '' stocked shop '' quit
 said 'already selected'
 said 'Nothing was recorded for CZC6TST888'
+said 'CZC6TST889: has not arrived here'
 said 'Record: CZC6TST889, put in stock'
 scan alpha "(CG_'ààQQ\"" '<' quit
 said 'was read as 5CG8400AA3'
@@ -77,25 +79,29 @@ said 'LAPTOP HP, serial 5CG8400AA3'
 scan alpha 5CG84OOAA3 '' '<' quit
 said 'Did you mean device 5CG8400AA3?'
 said 'LAPTOP HP, serial 5CG8400AA3'
+assert_json '.items[0].row.serial == ["CZC6TST889"]' trac alpha review --json
+for device in CZC6TST889 CZC6TST890; do
+	record $device received origin=external donor_type=school
+done
 
 say "what was recorded by mistake is taken back"
 size=$(field alpha own_size)
-scan alpha CZC6TST889 lost lost loss '' CZC6TST890 HP stocked shop '' quit
+scan alpha CZC6TST889 lost lost loss '' CZC6TST890 stocked shop '' quit
 scan alpha annuler 2 '' annuler 2 yes annuler '' quit     # of another session
-said '1. .*CZC6TST890, put away'
-said '2. .*CZC6TST889, lost'
+said '1. .*CZC6TST890 (HP), put in stock'
+said '2. .*CZC6TST889 (HP), lost'
 said 'Undone: .*CZC6TST889.*, lost'
 unsaid '[0-9]\. .*did not'                 # a correction is no mistake to choose
 field_is alpha own_size $((size + 3)) || fail "not two events and a correction"
 [ "$(grep -c 'CZC6TST889.*, lost' "$WORK/out")" = 5 ] || fail "offered again: $(cat "$WORK/out")"
 trac alpha show CZC6TST889 >"$WORK/out"
-said 'In stock at'
+said 'Received at'
 
 say "to which workshop: by number or title, and no name that nobody has"
-scan alpha CZC6TST889 transfer_sent transfer_sent 'atelier ariege' possession '' quit
+scan alpha CZC6TST889 transfer_sent 'atelier ariege' possession '' quit
 said '1.Atelier.Ariège'
 said 'transfer sent (beta, possession)'
-scan alpha CZC6TST890 transfer_sent transfer_sent 'atelier garonne' arieje 1 possession n quit
+scan alpha CZC6TST890 transfer_sent 'atelier garonne' arieje 1 possession n quit
 said 'you entered this workshop itself'
 said 'Did you mean Atelier Ariège?'
 said 'transfer sent (beta, possession)'
@@ -126,7 +132,7 @@ asked 5CG8300AAA HP stocked shop ^C || true
 asked quit
 unsaid 'not recorded yet'
 field_is alpha own_size "$size" || fail "recorded without a yes"
-asked 5CG8300AAA HP stocked storeroom '<' shop y ^C || true
+asked 5CG8300AAA HP stocked storeroom '<' shop y y ^C || true
 said 'recorded: 1 event'
 field_is alpha own_size $((size + 1)) || fail "not recorded at once"
 
@@ -134,7 +140,7 @@ say "a pipe gets the questions and warnings of a terminal"
 questions() { grep -o '^[A-Z][^?:]*[?:]' "$WORK/out"; }
 answers=(5CG8300AZA HP received donor school '' laptop n 5CG8300AAA made_available made_available
 	donation final_user low_income '' n
-	5CG8300AAA data_erased - ssd overwrite nwipe full success n
+	5CG8300AAA data_erased data_erased - ssd overwrite nwipe full success n
 	5CG8300AAA weee_handed_over weee_handed_over ecologic '' 2 n quit)
 asked "${answers[@]}"
 [ "$(grep -c '^Record: ' "$WORK/out")" = 4 ] || said 'four events'
@@ -307,8 +313,8 @@ said 'LAPTOP HP, serial 5CG8300AAI'
 unsaid 5CG8300AAK
 [[ $(trac alpha search WX71A5512345) = *WX71A5512345*5CG8300AAI* ]] ||
 	fail "not found: $(trac alpha search WX71A5512345 2>&1)"
-typed 5CG8300AAG data_erased 5CG8300AAI quit quit
-said '5CG8300AAI is the serial of a device, not of its disk'
+typed 5CG8300AAG data_erased 5CG8300AAI quit quit # A device is no disk, but the next scan.
+said 'Nothing more was recorded for 5CG8300AAG'
 
 say "who announced a device is proposed when it comes"
 trac alpha record --quiet donation_announced donor_type=local_authority donor=21310555400017 \
@@ -337,16 +343,15 @@ done
 
 say "the sticker of the donor finds its device, and no other"
 typed 5CG8300ACA HP received 1 school mairie-31 MUR-0231 laptop \
-	5CG8300ACB HP received 1 school mairie-31 MUR-0231 'MUR-0232, MUR-0233' MUR-0232 laptop \
+	5CG8300ACB HP received 1 school mairie-31 'MUR-0232, MUR-0233' MUR-0232 laptop \
 	MUR-0232 '' 5CG8300ACC HP étiquette=MUR-0234 = laptop \
 	5CG8300ACD HP received 1 school mairie-31 étiquette=MUR-0235 laptop quit
 said 'Donor.s inventory number.*(Enter: none)'
-said 'MUR-0231 already belongs to another device'
 said 'contains several numbers'
 said 'Record: 5CG8300ACA, received (donor, school, mairie-31, laptop), sticker MUR-0231'
 said 'sticker MUR-0234'
-typed 5CG8300ACE HP received 1 school mairie-31 MUR-0231 '' laptop MUR-0234 '<' '' quit
-said 'MUR-0231 already belongs to another device'
+asked 5CG8300ACE HP received 1 school mairie-31 MUR-0231 laptop y n MUR-0234 '<' '' quit
+said 'confirm=foreign_asset_tag'
 said 'LAPTOP HP, serial 5CG8300ACC'
 for i in 1:A 2:B 4:C 5:D; do
 	trac alpha show "MUR-023${i%:*}" >"$WORK/out"
@@ -364,15 +369,15 @@ typed 5CG8300ADA '<' quit
 unsaid 'in doubt'
 unsaid 'Enter: data erased'
 
-say "the disk of another device is doubted once, and a late wipe has its day"
+say "the disk of another device is questioned, and a late wipe has its day"
 trac alpha record --quiet received serial=5CG8300AWA maker=HP origin=external donor_type=school \
 	device_type=laptop date=2026-01-10
 trac alpha record --quiet identified serial=5CG8300AWA maker=HP device_type=laptop \
 	medium=S4EUWA1:ssd:256GB date=2026-01-11
 trac alpha record --quiet made_available serial=5CG8300AWA maker=HP mode=donation \
 	recipient_type=final_user public=everyone department=31 date=2026-01-20
-asked 5CG8300AWB HP data_erased 2 S4EUWA1 S4EUWA1 ssd "${wiped[@]}" n quit
-said 'S4EUWA1 is recorded in another device, 5CG8300AWA'
+asked 5CG8300AWB HP data_erased 2 S4EUWA1 ssd "${wiped[@]}" y n quit
+said 'the disk is recorded in another device'
 said 'Record: 5CG8300AWB, data erased (S4EUWA1'
 typed 5CG8300AWA data_erased 12/01/2026 S4EUWA1 "${wiped[@]}" quit
 said 'On which day was it wiped?'
@@ -393,8 +398,8 @@ said 'type a price, such as 80'
 said 'next step: put in stock'              # nobody here knows who gave it
 
 say "what is called refurbished is what trac show calls so"
-typed 5CG8300AEC HP identified laptop '' '' - 5CG8300AEC data_erased - ssd "${wiped[@]}" \
-	5CG8300AEC tested 0 quit
+typed 5CG8300AEC HP identified laptop '' '' - 5CG8300AEC data_erased data_erased - ssd \
+	"${wiped[@]}" 5CG8300AEC tested tested 0 quit
 said 'next step: received'
 trac alpha show 5CG8300AEC >"$WORK/out"
 said 'not yet (its donor is not recorded)'
@@ -512,7 +517,7 @@ said 'Record: 5CG8300AHA, tested, everything works'
 ! trac alpha show tested >"$WORK/out" 2>&1 || fail "a step is a device: $(cat "$WORK/out")"
 
 say "what nobody has identified is identified before its test"
-typed 5CG8300AHB HP stocked shop 5CG8300AHB tested laptop '' '' '' tested 0 quit
+typed 5CG8300AHB HP stocked shop 5CG8300AHB tested tested laptop '' '' '' tested tested 0 quit
 said 'First answer the next questions'
 said 'Record: 5CG8300AHB, identified (laptop)'
 said 'Record: 5CG8300AHB, tested, everything works'

@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming already_gone device_as_disk
 
 cat >"$WORK/program" <<END
 #!/bin/sh

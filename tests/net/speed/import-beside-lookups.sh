@@ -36,6 +36,6 @@ say "parts with recipients are shorter, and none is skipped"
 gift='"kind": "made_available", "mode": "donation", "recipient_type": "final_user"'
 events 10001 11000 "$gift"', "public": "low_income", "department": "31"' >"$WORK/events"
 assert_json '.recorded == 1000 and .events[999].reference == "alpha/6699"' \
-	trac alpha record --json - <"$WORK/events"
+	trac alpha record --json - --confirm never_received <"$WORK/events"
 [ "$(private_sql alpha 'SELECT count(*) FROM recipients')" = 1000 ] || fail "rows are missing"
 check_all

@@ -10,6 +10,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/replication/forgery.bash
 . tests/net/replication/forgery.bash
+confirming not_arrived
 
 DRIVE=$WORK/drive
 mkdir "$DRIVE"

@@ -13,6 +13,7 @@ if [ -z "${OWN_MOUNTS:-}" ] && [ "$(id -u)" = 0 ]; then
 fi
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived
 PATH=$PATH:/usr/sbin:/sbin
 [ -w /dev/fuse ] || { say "not possible: there is no /dev/fuse, or it may not be used"; exit 0; }
 kinds=()

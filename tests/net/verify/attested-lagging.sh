@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/verify/attestation.bash
 . tests/net/verify/attestation.bash
+confirming repeated
 
 # bundle NODE SERIAL NAME
 bundle() { exits 0 trac "$1" show "$2" --proof "$WORK/$3"; }

@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/verify/attestation.bash
 . tests/net/verify/attestation.bash
+confirming foreign_disk
 
 # obeys STEP FILE
 obeys() {

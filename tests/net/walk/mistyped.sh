@@ -39,7 +39,7 @@ tell alpha 5CG8301BBX 03 transfer_sent recipient=beta nature=possession
 settle
 trac beta record received serial=5CG8301BBB donor=$DONOR donor_type=local_authority \
 	date=2026-03-04 >/dev/null
-trac beta record stocked serial=5CG8301BBB maker=Dell date=2026-03-05 >/dev/null
+trac beta record stocked serial=5CG8301BBB maker=Dell date=2026-03-05 confirm=not_arrived >/dev/null
 settle
 trac alpha edit --merge 5CG8301BBX serial=5CG8301BBB >/dev/null
 settle

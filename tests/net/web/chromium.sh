@@ -24,6 +24,7 @@ task=$1
 KEEP=
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+confirming not_arrived unknown_recipient
 can_browse || exit 0
 
 # open_web NAME [COMMAND...]: starts trac web on that node, by that command; sets $ADDRESS and $WEB

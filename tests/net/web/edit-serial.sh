@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+confirming not_arrived other_maker disputed
 network alpha beta
 export PYTHONDONTWRITEBYTECODE=1
 tests/net/web/edit_serial.py "$BIN" "$WORK/alpha" || fail "see above"

@@ -45,7 +45,7 @@ def shows_effects_first(shop):
 
 def joins_two_makers(shop):
     arrive(shop, '5CG5002AAA', maker='Dell')
-    tell(shop, '5CG5002AAA', 2, **WIPE)
+    tell(shop, '5CG5002AAA', 2, confirm='other_maker', **WIPE)
     link = re.search(r'href="\?(act=edited&amp;maker=[^"]*)"', shop.main('/device/5CG5002AAA'))
     edit(shop, '5CG5002AAA', query=html.unescape(link[1]), brand='HP')
     assert data(shop, '5CG5002AAA') == ['erased']

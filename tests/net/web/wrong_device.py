@@ -94,7 +94,7 @@ def check_serial_like_a_label(shop):
                               **{'a.' + name: value for name, value in ARRIVAL.items()}})
     for one, maker in (number[4], 'HP'), (number[5], '-'):
         subprocess.run(['script', '-qec', shlex.join(shop.argv('scan')), '/dev/null'], text=True,
-                       input=f'{one}\n{maker}\ngraded\nb\ny\nquit\n', timeout=60, check=True,
+                       input=f'{one}\n{maker}\ngraded\nb\ny\ny\nquit\n', timeout=60, check=True,
                        stdout=subprocess.DEVNULL)
     kinds = [kind_of(shop, one) for one in number]
     assert kinds == [['serial'], ['label'], ['label'], ['label'], ['serial'], ['label']], kinds

@@ -42,6 +42,9 @@ def review(node, accepts_all, device=None, time=None):
         number, refusal = str(item['number']), item['why']
         if answers or accepts_all:
             refusal = entrances.run(node, 'review', '--accept', number, *answers).get('detail')
+        if accepts_all and (codes := re.search(r'without (confirm=[\w,]+)', refusal or '')):
+            answers.append(codes[1])
+            refusal = entrances.run(node, 'review', '--accept', number, *answers).get('detail')
         if refusal and 'Enter the true date' in refusal:  # The arrival has the wrong date.
             refusal = entrances.run(node, 'review', '--accept', number, *answers,
                                     f'date={time}').get('detail')

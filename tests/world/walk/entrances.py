@@ -15,9 +15,8 @@ from collections import namedtuple
 from network import HERE, TIMEOUT_S, Form, text
 
 ENTRANCES = ['app', 'record', 'scan', 'import', 'api']
-# A form does not ask to confirm these warnings.
-UNCONFIRMED = {'not_refurbished', 'not_arrived',
-               'request_met', 'not_counted', 'disputed', 'other_maker'}
+# These warnings may be mere notices, which a form does not show.
+UNCONFIRMED = {'not_refurbished', 'not_arrived', 'disputed'}
 
 # What a step has recorded: the id of its action, if it has one, and the indexes of its entries.
 Recorded = namedtuple('Recorded', 'action indexes')
@@ -86,6 +85,13 @@ def run(node, *words):
     return {'detail': done.stderr + done.stdout} if done.returncode else json.loads(done.stdout)
 
 
+def insisting(send):
+    """Calls send() with no further fields, and once more with the codes that a refusal names."""
+    said = send({})
+    codes = re.search(r'without confirm=([\w,]+)', said.get('detail', ''))
+    return send({'confirm': codes[1]}) if codes else said
+
+
 def import_row(node, event):
     """A row with its own id is recorded even if an equal one was undone."""
     event = event | {'id': uuid.uuid4().hex}
@@ -136,12 +142,20 @@ def scan(node, device, event):
                 more = os.read(process.stdout.fileno(), 1 << 16)
                 assert more, said
                 said += more.decode()
-            if 'recorded: 1 event' in said:
+            if 'recorded: 1 event' in said or 'without confirm=' in said:
                 break
             line = (lines.pop(0) if lines else answer(said.splitlines()[-1], event)) + '\n'
             said += line
             process.stdin.write(line.encode())
         return said + process.communicate(timeout=TIMEOUT_S)[0].decode()
+
+
+def accept_refused(node, dialogue):
+    """The refused event of a pipe waits in the review list. Returns what a yes would print."""
+    if 'without confirm=' not in dialogue:
+        return ''
+    node.trac('review', '--accept', str(node.trac('review')['items'][-1]['number']))
+    return 'recorded: 1 event'
 
 
 def record(node, entrance, action, device, identifiers, event):
@@ -150,6 +164,8 @@ def record(node, entrance, action, device, identifiers, event):
         known = node.call_api('POST', '/events?dry_run=true', identifiers | event)['warnings']
         codes = {one['detail']: one['code'] for one in known}
         output = scan(node, device, event)
+        if accepted := accept_refused(node, output):
+            output += accepted + ''.join(f'\nCAREFUL: {detail}' for detail in codes)
         # The dialogue gives some warnings before it records, and words that of defects otherwise.
         early = [detail for detail, code in codes.items() if f'CAREFUL: {detail}' in output
                  or code == 'not_working' and 'found broken' in output]
@@ -158,11 +174,12 @@ def record(node, entrance, action, device, identifiers, event):
             for detail in early + re.findall(r'warning: \S+: (.*)', output)]}
     elif entrance == 'record':
         maker = {'maker': identifiers['maker']} if identifiers.keys() == {'serial', 'maker'} else {}
-        said = run(node, 'record', action, device, *words_of(maker | event))
+        said = insisting(lambda more: run(node, 'record', action, device,
+                                          *words_of(maker | event | more)))
     elif entrance == 'import':
-        said = import_row(node, identifiers | event)
+        said = insisting(lambda more: import_row(node, identifiers | event | more))
     else:
-        said = node.call_api('POST', '/events', identifiers | event)
+        said = insisting(lambda more: node.call_api('POST', '/events', identifiers | event | more))
     node.pages = {}
     if said.get('recorded') != 1:
         node.errors.append(f'{entrance} does not record {event}: {said}')

@@ -159,7 +159,7 @@ def is_back_unused(thing):
 
 def needs_alarm(disk):
     """An alarm may end once the donor has the disk again. It cannot follow an unrecorded disk."""
-    return not (disk.is_with_donor or disk.is_overlooked())
+    return not (disk.is_with_donor or disk.is_overlooked() or disk.has_ended_alarm)
 
 
 # I08s counts the devices that were declared, stored or reserved last, whether or not they are

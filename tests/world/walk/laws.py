@@ -267,6 +267,7 @@ def laws_of_certificate(observer, world, donor, proof):
 def law_of_lot(observer, world, donor):
     proof, announced = observer.certificate(donor, '--lot', LOT), world.announced(donor)
     least, most = world.arrived_in_lot(donor)
+    most += observer.story.restored_stays
     yield ("conservation: a lot has only its donor's devices",
            (proof.get('announced'), proof.get('arrived')),
            (len(announced), max(least, min(most, proof.get('arrived') or 0))))
@@ -473,11 +474,11 @@ def laws_of_stranger(observer, world, step):
     stranger = story.go_to(other_shop(thing.shop))
     disk = [f'medium.serial={story.real(name)}' for name in sorted(thing.inside) if '?' not in name]
     kind = 'imei' if thing.name in PHONES else 'serial'
-    stranger.trac('record', 'data_erased', f'{kind}={story.real(thing.name)}', *disk[:1],
-                  'medium.type=' + disk_type(min(thing.inside, default='')),
-                  'level=clear', 'technique=overwrite', 'tool=nwipe',
-                  'verification=full', 'verification_result=success', 'result=success',
-                  f'date={step.day}T23:00')
+    stranger.insist('record', 'data_erased', f'{kind}={story.real(thing.name)}', *disk[:1],
+                    'medium.type=' + disk_type(min(thing.inside, default='')),
+                    'level=clear', 'technique=overwrite', 'tool=nwipe',
+                    'verification=full', 'verification_result=success', 'result=success',
+                    f'date={step.day}T23:00')
     observer.network.settle()
     yield "safety: no member improves another's record", observer.workshop(thing.shop), before
     told = [one for one in observer.nodes[thing.shop].trac('disputes')['disputes']

@@ -112,7 +112,7 @@ def state_falsely(story, node, step):
         words += ['medium.type=' + disk_type(disk)]
         words += [f'medium.serial={story.real(disk)}'] * ('?' not in disk)
     start = log_size(node)
-    node.trac('record', *words, identifier(story, step.thing), 'date=' + step.day)
+    node.insist('record', *words, identifier(story, step.thing), 'date=' + step.day)
     return undone_by(node, start)
 
 

@@ -58,6 +58,13 @@ class Node(Workshop):
     def trac(self, *words, may_fail=False):
         return json.loads(self.command_text(*words, '--json', may_fail=may_fail) or '{}')
 
+    def insist(self, *words):
+        """Runs a command that states something false, and confirms what it contradicts."""
+        tried = self.trac(*words, '--dry-run', may_fail=True)
+        codes = ','.join({one['code'] for one in tried.get('warnings', [])
+                          if one.get('contradicts')})
+        return self.trac(*words, *['confirm=' + codes] * bool(codes))
+
     def ask_api(self, path):
         request = urllib.request.Request(self.api + path,
                                          headers={'Authorization': 'Bearer ' + self.token})

@@ -88,6 +88,8 @@ class Disk:
         self.reported_on = None  # the day of its last imported report
         self.leaked_by = set()  # It has left these workshops with the data that it still holds.
 
+    has_ended_alarm = False
+
     def is_overlooked(self):
         """The records show the other disk of its device, so nothing suggests that it exists."""
         return not self.is_known and any(one.is_known for one in self.companions)
@@ -525,6 +527,14 @@ class World:
             self.on_imported(report_of(step), thing)
             thing.cycle.seen_early += [self.disks[said['medium.serial']]] * (
                 step.act != 'disk_removed')
+        self.end_alarms_of_overlooked(thing)
+
+    def end_alarms_of_overlooked(self, thing):
+        """An alarm ends when all recorded disks are clean. A disk that is found afterwards, in a
+        workshop, is work to do there."""
+        if thing.place == 'here' and not self.holds_data(thing):
+            for disk in (self.disks[name] for name in thing.inside):
+                disk.has_ended_alarm |= disk.is_overlooked()
 
     def apply_on_shelf(self, step, name):
         disk = self.disks[name]
@@ -747,6 +757,7 @@ class World:
             thing.has_left_unwiped |= bool(disk.data - {'user'})
             if disk.data - harmless:
                 disk.leaked_by.add(thing.shop)
+                disk.has_ended_alarm = False
                 thing.leaks.add(name)
                 thing.has_left_unseen |= not disk.is_known
 

@@ -62,6 +62,8 @@ class Story:
         self.entrances = Counter()
         self.remedies = {}  # The function that corrects the mistake about each device.
         self.unanswered = {}  # The reference of the removal that states no disk, by device.
+        # An arrival keeps the lot that it got while an earlier stay of its device was undone.
+        self.restored_stays = 0
         self.disk_work = 0  # The share of the steps on laptops that are about their disks.
         self.late_corrections = Counter()  # Those that followed another step of the device.
         self.known = (None, None)  # This is the world after some steps.
@@ -312,7 +314,7 @@ class Story:
             self.checks += [(f'entrances: {entrance} records the same event', *both),
                             (f'entrances: {entrance} gives the same warnings', said,
                              said if warnings is None or self.world().is_mistaken(step)
-                             else warnings)]
+                             else warnings - entrances.UNCONFIRMED)]
         return recorded_since(node, start)
 
     def edit(self, node, step, fields):
@@ -349,6 +351,8 @@ class Story:
         others = [one for one, _, _ in self.taken
                   if one is not target and things_of(one) & things_of(target)]
         changes = step.answers.get('to', {})
+        if changes and changes.items() <= target.answers.items():
+            return None
         revised = target._replace(answers=target.answers | changes | {step.act: True})
         is_possible = World(revised if one is target else one for one in self.steps()).is_possible
         reason = (exemptions.NEEDED_LATER if not is_possible else
@@ -383,6 +387,7 @@ class Story:
         is_edited = any(one.act == 'edited' and things_of(one) & things_of(target)
                         for one, _, _ in self.taken)
         if not refusal:
+            self.restored_stays += bool(undo) and target.act in ('refused', 'received')
             self.taken[rank] = (target, action, None if undo else recorded_since(node, start))
         elif log_size(node) > start or not (
                 max(requests[n] for n in '012') > 1 if 'has met the same request' in refusal
@@ -403,9 +408,9 @@ class Story:
     def type_as_gift(self, node, step):
         """A device comes from the other workshop, and a script records it as a donation."""
         donor, kind = step.answers['donor'], 'imei' if step.thing in PHONES else 'serial'
-        node.trac('record', 'received', f'{kind}={self.real(step.thing)}', 'origin=external',
-                  f'donor={self.real(donor)}', f'donor_type={DONOR_TYPES[donor]}',
-                  f'date={step.day}')
+        node.insist('record', 'received', f'{kind}={self.real(step.thing)}', 'origin=external',
+                    f'donor={self.real(donor)}', f'donor_type={DONOR_TYPES[donor]}',
+                    f'date={step.day}')
 
     def close_delivery(self, node, step):
         """The button puts the missing devices of one donor on the tray."""
@@ -433,7 +438,9 @@ class Story:
                   self.time_of(step), sep=';', file=out)
         with open(node.work + '/map', 'w') as mapping:
             print('kind=data_erased', file=mapping)
-        node.trac('import', '--map', mapping.name, out.name)
+        is_mistaken = self.world().is_mistaken(step)
+        node.trac('import', '--map', mapping.name, out.name, may_fail=is_mistaken)
+        disks.review(node, is_mistaken)
 
     def import_log(self, node, step):
         if step.thing in PHONES:
@@ -447,7 +454,12 @@ class Story:
         if self.world().is_mistaken(step) and 'Its maker' in node.command_text(
                 'scan', lines=serial + '\n'):
             lines.insert(1, self.world().things[step.thing].maker_at(step.shop) or '')
-        said = node.command_text('scan', lines='\n'.join(lines))
+        said = node.command_text('scan', lines='\n'.join(lines), may_fail=True)
+        if self.world().is_mistaken(step) and 'CAREFUL' in said:  # The choice must be repeated.
+            lines.insert(lines.index('identified'), 'identified')
+            said = node.command_text('scan', lines='\n'.join(lines), may_fail=True)
+        if self.world().is_mistaken(step):
+            said += entrances.accept_refused(node, said)
         node.errors += [said] * (f'{serial}, identified' not in said or 'recorded: 1 ' not in said)
 
     def confirm(self, node, step):

@@ -3,8 +3,8 @@
  * another was filled in by a person who thinks of euros, but 15 means cents there: a computer sold
  * for 0,15 EUR would stand in the log for good.
  */
-#ifndef TRAC_RECORDING_AMOUNTS_H
-#define TRAC_RECORDING_AMOUNTS_H
+#ifndef TRAC_IMPORT_AMOUNTS_H
+#define TRAC_IMPORT_AMOUNTS_H
 
 #include "cli/core/fields/fields.h"
 

@@ -1,5 +1,5 @@
 /* Compares how the amounts of a list are written. */
-#include "cli/core/recording/amounts.h"
+#include "cli/workshop/import/amounts.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# An action that does not fit its device is questioned at a terminal, and refused in strict mode. A
-# script records it, and gets commands that correct it. Ordinary work gets no question.
+# An action that contradicts its device's history is questioned at a terminal. A script is refused,
+# and gets the commands with which to go on. Ordinary work gets no question.
 # area: record
 # cost: light sanitized
 set -euo pipefail
@@ -29,23 +29,22 @@ questioned() {
 }
 # ordinary WORD...: the terminal records it without that question, and a script has no advice
 ordinary() {
-	assert_json 'all(.warnings[]; has("advice") | not)' script_records "$@" --dry-run --json
+	assert_json 'all(.warnings[]; has("contradicts") | not)' script_records "$@" --dry-run --json
 	typed "$@" </dev/null || fail "$* is not recorded: $(<"$WORK/screen")"
 	! grep -q anyway "$WORK/screen" || fail "$* is questioned"
 }
-# misfit CODE TEXT WORD...: all entrances of trac record notice it. Nothing is recorded.
-misfit() {
+# contradiction CODE TEXT WORD...: all entrances of trac record notice it. Nothing is recorded.
+contradiction() {
 	questioned "${@:2}"
-	assert_json "[.warnings[] | select(.advice).code] == [\"$1\"]" \
-		script_records "${@:3}" --dry-run --json
+	refused 65 "confirm=$1" script_records "${@:3}"
+	assert_json "[.warnings[] | select(.contradicts).code] == [\"$1\"]" \
+		script_records "${@:3}" "confirm=$1" --dry-run --json
 }
-# follow_advice WORD...: a script records the action, and then runs the commands that it is advised
+# follow_advice N WORD...: a script is refused, and runs the Nth command that it is advised
 follow_advice() {
-	script_records "$@" 2>"$WORK/advice" >/dev/null || fail "$* is refused: $(<"$WORK/advice")"
-	grep -q '^  trac undo' "$WORK/advice" || fail "no advice: $(<"$WORK/advice")"
-	while read -ra words; do
-		exits 0 trac shop "${words[@]}" </dev/null
-	done < <(sed -n 's/^  trac //p' "$WORK/advice")
+	exits 65 script_records "${@:2}"
+	TRAC_HOME=$WORK/shop PATH=$BIN:$PATH sh -c "$(grep '^  trac ' "$WORK/err" | sed -n "$1p")" \
+		</dev/null &>"$WORK/advised" || fail "the advice does not work: $(<"$WORK/advised")"
 }
 has_events() {
 	assert_json "[.devices[].events[] | select(.kind == \"$2\" and (.notes | index(\"corrected\") | not))]
@@ -55,25 +54,27 @@ has_events() {
 say "an unknown device"
 arrive CND7421KQX 1 lot=MAIRIE-7 -q
 arrive CND9055TRB 1 lot=MAIRIE-7 -q
-misfit not_arrived 'Did you mean CND7421KQX?' wiped CND7421KXQ
-misfit not_arrived 'Did you mean CND7421KQX?' wiped serial=CND7421KXQ
-misfit never_received 'trac record received PF2XK91A' donated PF2XK91A maker=Lenovo \
+contradiction not_arrived 'Did you mean CND7421KQX?' wiped CND7421KXQ
+contradiction not_arrived 'Did you mean CND7421KQX?' wiped serial=CND7421KXQ
+contradiction never_received 'trac record received PF2XK91A' donated PF2XK91A maker=Lenovo \
 	public=low_income
-misfit never_received '2026: not received yet' given 2026 public=low_income
-misfit not_arrived 'trac record wiped --lot MAIRIE-7 failed' wiped MAIRIE-7 failed
-misfit not_arrived 'has not arrived here' taught PF2XK91A one_to_one people=1 minutes=30
-questioned 'yesterday: has not arrived' wiped yesterday
-questioned 'Did you mean CND7421KQX?' wiped CND9055TRB CND7421KXQ
+contradiction never_received '2026: not received yet' given 2026 public=low_income
+refused 65 'trac record wiped --lot MAIRIE-7 failed' script_records wiped MAIRIE-7 failed
+contradiction not_arrived 'has not arrived here' taught PF2XK91A one_to_one people=1 minutes=30
+refused 64 'neither a known device' script_records wiped yesterday
 refused 64 'neither a known device' script_records wiped CND9055TRB CND7421KXQ
 refused 65 not_arrived wipe CND7421KXQ 2 --strict
-follow_advice tested 5CG0000AAA passed type=laptop grade=a
+follow_advice 1 tested 5CG0000AAA passed type=laptop grade=a
 has_events 5CG0000AAA tested 0 && has_events 5CG0000AAA graded 0 && has_events 5CG0000AAA received 1
+follow_advice 2 tested 5CG0999ZZZ passed type=laptop grade=a
+has_events 5CG0999ZZZ tested 1 && has_events 5CG0999ZZZ graded 1
 typed wiped 5CG0000BBB <<<y || fail "a yes is refused: $(<"$WORK/screen")"
-ordinary tested 5CG0000BBB passed type=laptop
+questioned 'has not arrived' tested 5CG0000BBB passed type=laptop
 
 say "a script at a terminal gets no question, and a person gets it for a complete event too"
-script -qec "'$BIN/trac' --home '$WORK/shop' record wiped 5CG0000CCC; exit \$?" /dev/null \
-	</dev/null >"$WORK/screen" || fail "a script is questioned: $(<"$WORK/screen")"
+exits 65 script -qec "'$BIN/trac' --home '$WORK/shop' record wiped 5CG0000CCC; exit \$?" /dev/null \
+	</dev/null
+! grep -q anyway "$WORK/out" || fail "a script is questioned: $(<"$WORK/out")"
 questioned 'has not arrived here' graded serial=5CG0000DDD grade=a
 
 say "a device that is expected back arrives"
@@ -82,32 +83,35 @@ rec lent 5CG1000LEN 10 "${HOUSEHOLD[@]}" -q
 rec rented 5CG1000REN 10 "${HOUSEHOLD[@]}" price=5 -q
 rec given 5CG1000PAR 10 recipient_type=intermediary public=association -q
 give 5CG1000GIV 10 -q
-misfit still_away 'trac record returned 5CG1000LEN reason=loan_ended' received 5CG1000LEN
-misfit still_away 'still rented out' received 5CG1000REN
-misfit still_away "reason=from_partner date=$(day 20)" received 5CG1000PAR "date=$(day 20)"
+contradiction still_away 'trac record returned 5CG1000LEN reason=loan_ended' received 5CG1000LEN
+contradiction still_away 'still rented out' received 5CG1000REN
+contradiction still_away "reason=from_partner date=$(day 20)" received 5CG1000PAR "date=$(day 20)"
 questioned '5CG1000LEN: still lent' received 5CG1000NEW 5CG1000LEN
-warns still_away arrive 5CG1000LEN 20
+contradicts still_away arrive 5CG1000LEN 20
 collected=$(trac shop indicators I01 --json | jq '[.figures[].numerator] | add')
 for device in 5CG1000LEN 5CG1000REN 5CG1000PAR; do
-	follow_advice received $device "date=$(day 20)"
+	follow_advice 1 received $device "date=$(day 20)"
 	has_events $device returned 1
 done
 counts I01 "$collected"
-misfit still_away 'still lent' received 5CG1000LEN "date=$(day 15)"
-ordinary received 5CG1000GIV
+contradiction still_away 'still lent' received 5CG1000LEN "date=$(day 15)"
+contradiction still_away 'trac record returned 5CG1000GIV' received 5CG1000GIV
+ordinary received 5CG1000GIV "donor=Luc Vidal" donor_type=individual
 
 say "the latest action of the day again"
 script_records received 5CG2000AAA 5CG2000BBB 5CG2000CCC type=laptop maker=HP lot=L2 -q
-# twice WORD...: the action is ordinary the first time, and a misfit the second
+# twice WORD...: the action is ordinary the first time, and a contradiction the second
 twice() {
 	ordinary "$@"
-	misfit repeated 'already recorded on that day' "$@"
+	questioned 'already recorded on that day' "$@"
+	exits 65 script_records "$@"
+	grep -q 'confirm=.*repeated' "$WORK/err" || fail "$*: $(<"$WORK/err")"
 }
 twice received 5CG2000DDD type=laptop donor_type=individual 'donor=Aline Durand' model=T480 lot=L3
 twice wiped 5CG2000AAA
 ordinary stored 5CG2000AAA shelf=A1
 ordinary stored 5CG2000AAA shelf=A1
-misfit repeated 'already recorded' wiped 5CG2000AAA
+contradiction repeated 'already recorded' wiped 5CG2000AAA
 twice tested 5CG2000AAA failed=keyboard
 twice repaired 5CG2000AAA operation=keyboard
 ordinary tested 5CG2000AAA failed=keyboard
@@ -122,7 +126,7 @@ twice returned 5CG2000AAA reason=after_sales
 twice wiped CND7421KQX "date=$(day 5)"
 ordinary wiped CND7421KQX "date=$(day 6)"
 wipe CND9055TRB 5 -q
-warns repeated wipe CND9055TRB 5
+contradicts repeated wipe CND9055TRB 5
 twice wiped medium.serial=WD-WX12A3456702 medium.type=hdd
 
 say "an undone action can be recorded again, and a retry is no repetition"
@@ -140,7 +144,7 @@ has_events 5CG2000BBB data_erased 2 && has_events 5CG2000CCC data_erased 1
 say "a repeated change of disks invents no disk, and two real changes are ordinary"
 change=(disk_changed 5CG2000DDD destination=to_stock)
 script_records "${change[@]}" -q
-follow_advice "${change[@]}"
+refused 65 confirm=repeated script_records "${change[@]}"
 has_events 5CG2000DDD medium_removed 1 && has_events 5CG2000DDD upgraded 1
 ordinary "${change[@]}" old_disk=fitted part=new
 change=(disk_changed 5CG2000CCC destination=to_stock part=new)
@@ -162,10 +166,4 @@ has_events 5CG4000AAA graded 3 && has_events 5CG4111BBB graded 1
 script_records lent 5CG4000AAA public=low_income -q
 scanned 5CG4000AAA received quit
 shown 'CAREFUL: still lent'
-
-say "a stream is advised to undo only the repeated line"
-printf '{"action": "%s", "serial": "5CG3000AAA"}\n' received wiped wiped >"$WORK/lines"
-assert_json '[.warnings[] | [.line, .advice]] == [[3, "trac undo REFERENCE"]]' \
-	trac shop record - --dry-run --json <"$WORK/lines"
-refused 0 "trac undo shop/$(($(size) + 2))" trac shop record - <"$WORK/lines"
 check_all

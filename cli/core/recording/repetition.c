@@ -1,80 +1,12 @@
-/* Decides whether an event fits the known history of its device. */
-#include "cli/core/recording/misfit.h"
-
+/* Decides whether an action repeats the latest one of its day, with the same values. */
 #include <string.h>
 
-#include "cli/core/contacts/contacts.h"
 #include "cli/core/fields/body.h"
-#include "cli/core/fields/fields.h"
-#include "cli/core/provenance/provenance.h"
+#include "cli/core/recording/internal.h"
 #include "proto/calendar/commune.h"
-#include "proto/device/device.h"
 #include "proto/event/fact.h"
 #include "proto/event/keys.h"
 #include "proto/redaction/recipient.h"
-
-static const struct kind *kind_of(const struct life_input *input)
-{
-	return kind_by_tag(input->event->body_case);
-}
-
-/* --- an unknown device --- */
-
-/* A refusal at the door is the first event of its device, like an arrival. */
-static bool may_be_first(const struct kind *k)
-{
-	return kind_movement(k) == MOVEMENT_ARRIVAL || k->tag == TRAC__EVENT__BODY_INTAKE_REFUSED
-	       || k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED
-	       || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED
-	       || k->tag == TRAC__EVENT__BODY_IDENTITY_LINKED;
-}
-
-static bool is_of_action(const struct life_input *input, const struct life_input *main,
-			 unsigned details)
-{
-	return main && input->epoch == main->epoch && main->index - input->index <= details
-	       && !strcmp(input->author, main->author);
-}
-
-static bool is_known(const struct life *l, const struct life_input *main, unsigned details)
-{
-	for (unsigned i = 0; l && i < l->line_count; i++) {
-		const struct life_line *line = &l->line[i];
-		if (line_stands(line) && !is_of_action(line->input, main, details)
-		    && line->input->event->body_case != TRAC__EVENT__BODY_CORRECTED)
-			return true;
-	}
-	return false;
-}
-
-/* --- an arrival of a device that is expected back --- */
-
-/* Judges an event that follows the first `count` lines. The hand-overs of other workshops are
- * ignored, because this workshop may be their partner or their borrower. */
-static enum misfit judge_arrival(const struct life *l, unsigned count, const char *member,
-				 const struct kind *k)
-{
-	if (k->tag != TRAC__EVENT__BODY_RECEIVED && k->tag != TRAC__EVENT__BODY_COLLECTED)
-		return MISFIT_NONE;
-	while (count-- > 0) {
-		const struct life_line *line = &l->line[count];
-		const Trac__Event *e = line->input->event;
-		if (!line_counts(line))
-			continue;
-		if (line->state != STATE_DISTRIBUTED)
-			break;
-		if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
-			continue;
-		if (strcmp(line->input->author, member) != 0)
-			break;
-		if (event_goes_to_intermediary(e))
-			return MISFIT_WITH_PARTNER;
-		if (e->made_available->mode == TRAC__MODE__LOAN)
-			return MISFIT_LENT;
-		return e->made_available->mode == TRAC__MODE__RENTAL ? MISFIT_RENTED : MISFIT_NONE;
-	}
-	return MISFIT_NONE;
-}
 
 /* --- equal values --- */
 
@@ -124,13 +56,9 @@ static bool has_same_values(const Trac__Event *earlier, const Trac__Event *later
 	read_values(earlier, hidden, removes_unstated_disk(later), &a);
 	read_values(later, hidden, removes_unstated_disk(later), &b);
 	bool is_same = a.count == b.count;
-	for (unsigned i = 0; is_same && i < a.count; i++) {
-		/* A dry run does not replace the name of a person with a code. */
-		const bool is_coded = people_code_size(a.at[i].value)
-				      && !people_code_size(b.at[i].value);
+	for (unsigned i = 0; is_same && i < a.count; i++)
 		is_same = !strcmp(a.at[i].name, b.at[i].name)
-			  && (is_coded || !strcmp(a.at[i].value, b.at[i].value));
-	}
+			  && !strcmp(a.at[i].value, b.at[i].value);
 	fields_clear(&a);
 	fields_clear(&b);
 	return is_same;
@@ -191,10 +119,12 @@ static bool is_other_repair(const Trac__Event *e, const Trac__Event *main)
 	       && e->repaired->operation != main->repaired->operation;
 }
 
+/* The action begins with that many `details`, which directly precede `main` in its log. */
 static bool is_repeated(struct lines all, const struct life_input *main, unsigned details)
 {
 	const struct life_input *previous = find_previous(all, main, main), *removal = NULL;
-	if (previous && is_of_action(previous, main, details)) {
+	if (previous && previous->epoch == main->epoch
+	    && main->index - previous->index <= details) {
 		removal = previous;
 		previous = find_previous(all, main, previous);
 	}
@@ -208,42 +138,31 @@ static bool is_repeated(struct lines all, const struct life_input *main, unsigne
 	return previous && has_same_values(previous->event, removal->event);
 }
 
-/* --- the rule --- */
-
-bool misfit_is_detail(const struct kind *k)
+/* Returns true if a waiting event is a detail of the same action as the next one. */
+static bool precedes_main(const struct batch *b, unsigned position)
 {
-	return k->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED || k->tag == TRAC__EVENT__BODY_IDENTIFIED
-	       || k->tag == TRAC__EVENT__BODY_GRADED;
+	const struct queued_event *one = &b->queue->event[position], *next = one + 1;
+	const unsigned tag = one->event->body_case;
+	const bool is_detail = tag == TRAC__EVENT__BODY_MEDIUM_REMOVED
+			       || tag == TRAC__EVENT__BODY_IDENTIFIED
+			       || tag == TRAC__EVENT__BODY_GRADED;
+	if (position + 1 >= b->count || !next->annex.continues || !is_detail
+	    || one->kind == next->kind)
+		return false;
+	const char *device = event_lookup_key(one->event), *other = event_lookup_key(next->event);
+	return device && other && !strcmp(device, other);
 }
 
-enum misfit misfit_foresee(const struct life *l, const char *member, const struct kind *k)
+bool repetition_find(const struct batch *b, unsigned position, const struct lives *all,
+		     const struct life *l, const struct life_input *input)
 {
-	if (!is_known(l, NULL, 0))
-		return may_be_first(k) ? MISFIT_NONE : MISFIT_UNKNOWN;
-	return judge_arrival(l, l->line_count, member, k);
-}
-
-enum misfit misfit_find(const struct lives *all, const struct life_input *main, unsigned details)
-{
-	const struct life_line *line;
-	unsigned life = 0, n = 0;
-	do
-		line = lives_next(all, &life, &n);
-	while (line && line->input != main);
-	if (!line || !kind_of(main))
-		return MISFIT_NONE;
 	/* The events of a loose disk belong to no device. */
-	struct lines lines = { all->other, all->other_count };
-	if (life < all->count) {
-		const struct life *l = &all->life[life];
-		if (main->event->n_device && !may_be_first(kind_of(main))
-		    && !is_known(l, main, details))
-			return MISFIT_UNKNOWN;
-		const enum misfit away = judge_arrival(l, (unsigned)(line - l->line), main->author,
-						       kind_of(main));
-		if (away && !line->is_reception && !event_reports_missing(main->event))
-			return away;
-		lines = (struct lines){ l->line, l->line_count };
-	}
-	return is_repeated(lines, main, details) ? MISFIT_REPEATED : MISFIT_NONE;
+	const struct lines lines = l ? (struct lines){ l->line, l->line_count }
+				     : (struct lines){ all->other, all->other_count };
+	unsigned details = 0;
+	if (precedes_main(b, position))
+		return false;
+	while (details < position && precedes_main(b, position - details - 1))
+		details++;
+	return is_repeated(lines, input, details);
 }

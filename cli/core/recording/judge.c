@@ -1,0 +1,398 @@
+/* Compares an event with the history of its device, to find its warnings. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/core/output/text.h"
+#include "cli/core/recording/internal.h"
+#include "cli/core/wording/disk_question.h"
+#include "cli/core/wording/sentences.h"
+#include "proto/base/near.h"
+#include "proto/event/check.h"
+#include "proto/event/fact.h"
+#include "proto/event/keys.h"
+#include "proto/redaction/erases.h"
+#include "proto/verdict/verdict.h"
+
+#define NEAREST_MAX 3
+
+/* One event that is being judged. */
+struct trial {
+	struct batch *batch;
+	const struct queued_event *one;
+	unsigned position; /* in the batch, or its size for a recorded event */
+	struct finding *found;
+	struct history history;
+	const struct life_input *input;
+	bool is_replacement;
+	/* These facts are from the history that has the event. */
+	unsigned notes, broken;
+	bool is_disk_open; /* The event leaves the question "which disk?" open. */
+	bool is_of_spare;  /* It is about a disk that has left the device. */
+	bool lacks_arrival;
+};
+
+bool kind_is_judged(const struct kind *k)
+{
+	if (!k || k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED)
+		return false;
+	return kind_movement(k) != MOVEMENT_NONE || k->tag == TRAC__EVENT__BODY_IDENTITY_LINKED
+	       || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED
+	       || k->tag == TRAC__EVENT__BODY_COST_RECORDED;
+}
+
+static const struct life_input *find_input(const struct history *h, const char *author,
+					   const uint8_t id[EVENT_ID_SIZE])
+{
+	for (const struct life_input *input = h->input; input < h->input + h->count; input++) {
+		const ProtobufCBinaryData *its = &input->event->id;
+		if (its->len == EVENT_ID_SIZE && !memcmp(its->data, id, EVENT_ID_SIZE)
+		    && !strcmp(input->author, author))
+			return input;
+	}
+	return NULL;
+}
+
+/* Two makers may have used one serial number. The event belongs to only one of these devices, so
+ * another event of that device identifies it after the history is cut. */
+static const struct life *find_life(const struct lives *all, const Trac__Event *member)
+{
+	const struct life_line *line;
+	for (unsigned life = 0, n = 0; member && (line = lives_next(all, &life, &n));) {
+		if (line->input->event == member)
+			return life < all->count ? &all->life[life] : NULL;
+	}
+	return NULL;
+}
+
+static unsigned find_notes(const struct lives *all, const struct life_input *input)
+{
+	const struct life_line *line;
+	unsigned notes = 0;
+	for (unsigned life = 0, n = 0; (line = lives_next(all, &life, &n));)
+		notes |= line->input == input ? line->notes : 0;
+	return notes;
+}
+
+/* Lists up to three members, the most similar name first. */
+static void find_nearest(const struct batch *b, const char *name, struct finding *out)
+{
+	const struct registry *all = b->queue->events.members->registry;
+	const char *chosen[NEAREST_MAX] = { 0 };
+	for (unsigned n = 0; n < NEAREST_MAX; n++) {
+		for (unsigned i = 0; i < registry_count(all); i++) {
+			const struct member *m = registry_member(all, i);
+			bool is_free = member_may_link(m) && strcmp(m->name, b->member) != 0;
+			for (unsigned k = 0; k < n; k++)
+				is_free &= chosen[k] != m->name;
+			if (is_free
+			    && (!chosen[n]
+				|| near_distance(name, m->name) < near_distance(name, chosen[n])))
+				chosen[n] = m->name;
+		}
+		const size_t used = n ? strlen(out->nearest) : 0;
+		snprintf(out->nearest + used, sizeof out->nearest - used, "%s%s",
+			 n && chosen[n] ? ", " : "", chosen[n] ? chosen[n] : "");
+	}
+}
+
+/* An organisation's number names no member. A standalone workshop knows no other member. */
+static void check_addressee(const struct batch *b, struct finding *found, const char *name)
+{
+	const struct member_log *members = b->queue->events.members;
+	if (!members)
+		return;
+	const struct member *m = registry_by_name(members->registry, name);
+	const bool is_number = !name[strspn(name, "0123456789 ")] || rna_is_valid(name);
+	if (m && !member_may_link(m)) {
+		found->warnings.text[WARNING_REVOKED_RECIPIENT] =
+			N_("the addressee has left the network, and cannot record the arrival");
+	} else if (!m && registry_count(members->registry) > 1 && !is_number && !alias_is(name)) {
+		found->warnings.text[WARNING_UNKNOWN_RECIPIENT] =
+			N_("no member has the addressee's name, so nobody can record the arrival");
+		char folded[TEXT_MAX + 1];
+		ident_scope(name, folded);
+		find_nearest(b, folded, found);
+	}
+}
+
+/* Returns true if the event is under a number that another device in stock has. */
+static bool has_other_maker(const struct lives *all, const struct life *own, const Trac__Event *e,
+			    const char *member)
+{
+	struct ident id;
+	for (size_t i = 0; i < e->n_device; i++) {
+		ident_normalise(e->device[i], &id);
+		for (const struct life *l = all->life; l < all->life + all->count; l++) {
+			const struct ident *its = life_serial(l, id.value, NULL);
+			if (l != own && id.kind == TRAC__IDENTIFIER_KIND__SERIAL && *id.scope && its
+			    && *its->scope && !life_serial(l, id.value, id.scope) && life_is_here(l)
+			    && !strcmp(l->holder, member))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Returns true if the input is a hand-over that a missing declaration keeps out of I03, and
+ * that no stated detail excludes. */
+static bool misses_indicator(const struct life *l, const struct life_input *input)
+{
+	for (unsigned i = 0; l && i < l->hand_over_count; i++) {
+		struct hand_over declared = l->hand_over[i];
+		if (l->line[declared.line].input != input || declared.declared_at >= 0)
+			continue;
+		declared.declared_at = 0;
+		return hand_over_is_fne(l, &declared, false)
+		       || hand_over_fne_gaps(hand_over_body(l, &declared), l->type);
+	}
+	return false;
+}
+
+/* The old number still leads to the device, because other workshops have used it. */
+static void check_replaced_number(const struct trial *t, const struct life *l)
+{
+	const Trac__Event *e = t->one->event;
+	const struct ident *wrong = life_mistyped_serial(l), *right = life_corrected_serial(l);
+	if (!wrong || e->body_case != TRAC__EVENT__BODY_RECEIVED || event_is_from_workshop(e)
+	    || t->is_replacement || l->state == STATE_IN_TRANSFER
+	    || !ident_is(wrong, event_lookup_key(e)))
+		return;
+	t->found->warnings.text[WARNING_REPLACED_NUMBER] =
+		N_("an edit has replaced this number, which still leads to the corrected device");
+	snprintf(t->found->similar, sizeof t->found->similar, "%s", right->value);
+}
+
+/* --- the history with the event --- */
+
+static bool is_of_spare(const struct life *l, const struct life_line *line)
+{
+	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
+		if (d->by == line && d->place > DISK_DISPLACED)
+			return true;
+	}
+	return false;
+}
+
+static void judge_outcome(struct trial *t, const struct life *l)
+{
+	const struct history *h = &t->history;
+	const struct life_line *line = l ? life_line_of(l, t->input) : NULL;
+	const char *member = t->batch->member;
+	struct warnings *w = &t->found->warnings;
+	t->notes = find_notes(&h->lives, t->input);
+	if (!t->is_replacement)
+		numbers_check_owners(t->one, h, t->input, t->found);
+	if (!t->is_replacement && !t->batch->options.is_correction
+	    && repetition_find(t->batch, t->position, &h->lives, l, t->input))
+		w->text[WARNING_REPEATED] = N_("the same action is already recorded on that day");
+	if (!l)
+		return;
+	t->is_disk_open = disk_question_is_open(l, line);
+	t->is_of_spare = is_of_spare(l, line);
+	t->broken = obligations_broken_by(&h->lives, &h->parts, l, line);
+	/* A history that is too long is cut, perhaps before its arrival. */
+	t->lacks_arrival = t->one->event->n_device && h->count < LOOKUP_EVENTS_MAX - 1
+			   && !(t->batch->options.is_correction && event_is_edit(t->one->event))
+			   && warnings_lacks_arrival(l, line, member, t->one->kind);
+	t->found->misses_indicator = misses_indicator(l, t->input);
+	if (!line->is_reception && !event_reports_missing(t->one->event))
+		t->found->reason = warnings_add_still_away(w, l, (unsigned)(line - l->line), member,
+							   t->one->event);
+	if (warnings_leaves_again(l, line))
+		w->text[WARNING_LEAVES_AGAIN] =
+			N_("a later departure is already recorded: check the date");
+	check_replaced_number(t, l);
+}
+
+/* --- the history before the event --- */
+
+static void check_disks(const struct trial *t, const struct life *before)
+{
+	const Trac__Event *e = t->one->event;
+	const char **text = t->found->warnings.text;
+	const bool is_removal = e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED;
+	unsigned inside = 0;
+	for (unsigned i = 0; before && i < before->disk_count; i++)
+		inside += before->disk[i].place <= DISK_DISPLACED;
+	if (is_removal && t->is_disk_open && !medium_is_other_disk(event_medium(e))
+	    && !medium_cites_entry(event_medium(e))) {
+		text[WARNING_OLD_DISK_UNKNOWN] = N_(
+			"the removal does not state which disk came out, so that disk counts as not "
+			"wiped: give old_disk=, or run trac show to answer now");
+		if (inside < 2)
+			text[WARNING_AMBIGUOUS_DISK] = NULL;
+	}
+	if (!inside || t->one->annex.knows_old_disk || t->is_replacement)
+		return;
+	const bool is_repair = e->body_case == TRAC__EVENT__BODY_REPAIRED && !e->repaired->removed
+			       && e->repaired->operation == TRAC__FUNCTION__STORAGE;
+	const bool is_fitting = e->body_case == TRAC__EVENT__BODY_UPGRADED && !e->upgraded->removed
+				&& e->upgraded->component == TRAC__COMPONENT__DISK
+				&& !event_fills_empty_device(e);
+	/* A repair with a spare part is a fitting, which keeps the old disk open. */
+	if (is_fitting || (is_repair && e->repaired->has_part))
+		text[WARNING_OLD_DISK_UNKNOWN] = N_(
+			"the fitting does not state whether a disk came out: give old_disk= with "
+			"that disk, or old_disk=none");
+	else if (is_repair)
+		text[WARNING_STORAGE_REPAIRED] = N_(
+			"the repair does not state whether the disk was changed: if it was, record "
+			"disk_changed; if not, give old_disk=none");
+}
+
+/* Such an event would end the alarm about data that have left the workshop. A recycler may still
+ * destroy a disk, and those of a dismantled or a refused device may still be here. */
+static bool erases_absent_disk(const Trac__Event *e, const struct device_status *device,
+			       const char *member)
+{
+	const bool is_wipe = e->body_case == TRAC__EVENT__BODY_DATA_ERASED;
+	const bool is_destruction = e->body_case == TRAC__EVENT__BODY_MEDIUM_DESTROYED;
+	if (!(is_wipe || (is_destruction && device->state != STATE_WEEE))
+	    || event_counts_despite_fork(e) || !state_has_left(device->state))
+		return false;
+	if (device->state == STATE_IN_TRANSFER)
+		return !strcmp(device->sender, member);
+	return device->state != STATE_DISMANTLED
+	       && !(device->state == STATE_REFUSED && *device->holder);
+}
+
+static void check_departed(const struct trial *t, const struct life *before,
+			   const struct device_status *device)
+{
+	const Trac__Medium *disk = brief_medium(t->one->event);
+	const struct history *h = &t->history;
+	const char **gone = &t->found->warnings.text[WARNING_ALREADY_GONE];
+	const struct part_life *part = before && disk && disk->serial
+					       ? parts_find(&h->parts, disk->serial)
+					       : NULL;
+	if (!*gone && erases_absent_disk(t->one->event, device, t->batch->member))
+		*gone = N_("has already left: record its return first, or give the earlier date on "
+			   "which this was done");
+	/* A disk that was taken out has not left with its device. */
+	if (t->is_of_spare || (part && !disk_stay_in(part, (int)(before - h->lives.life))))
+		*gone = warnings_concern(t->one->kind) ? *gone : NULL;
+	if (*gone)
+		t->found->reason = status_usual_return(device);
+}
+
+static void judge_status(struct trial *t, const struct life *before)
+{
+	const Trac__Event *e = t->one->event;
+	const struct history *h = &t->history;
+	const char *member = t->batch->member;
+	struct warnings *w = &t->found->warnings;
+	const struct device_status device = before ? device_status(&h->lives, &h->parts, before)
+						   : (struct device_status){ 0 };
+	const struct warnings of_status = warnings_find(&device, member, t->one->kind,
+							e->made_available);
+	for (enum warning i = 0; i < WARNING_COUNT; i++)
+		w->text[i] = w->text[i] ? w->text[i] : of_status.text[i];
+	/* Only an arrival from a donor begins a new cycle. */
+	if (event_reports_missing(e) || event_is_from_workshop(e))
+		w->text[WARNING_ALREADY_HERE] = NULL;
+	if (e->body_case == TRAC__EVENT__BODY_RETURNED)
+		t->found->reason = warnings_add_reason(w, &device, e->returned->reason);
+	check_departed(t, before, &device);
+	/* A wipe with a number counts for that number, which may still be either of two disks. */
+	const bool is_wipe_open = t->is_disk_open && e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+				  && erasure_succeeded(e->data_erased);
+	warnings_add_disputes(w, t->notes | (is_wipe_open ? NOTE_AMBIGUOUS : 0));
+	warnings_add_obligations(w, t->broken);
+	check_disks(t, before);
+	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient)
+		check_addressee(t->batch, t->found, e->transfer_sent->recipient);
+	if (!device.has_arrived && has_other_maker(&h->lives, before, e, member))
+		w->text[WARNING_OTHER_MAKER] = N_(
+			"this number is in stock under another maker. If that is the same "
+			"device, edit its maker");
+	const bool is_explained = w->text[WARNING_NOT_COUNTED] || w->text[WARNING_DISPUTED]
+				  || w->text[WARNING_NEVER_RECEIVED] || w->text[WARNING_OTHER_MAKER]
+				  || w->text[WARNING_ALREADY_GONE];
+	if (t->lacks_arrival && !is_explained && !t->is_of_spare)
+		w->text[WARNING_NOT_ARRIVED] = warning_not_arrived;
+}
+
+/* --- both --- */
+
+/* Waiting events count if their number is below `limit`. */
+static int hold_trial(struct trial *t, uint32_t limit, struct fault *f)
+{
+	struct batch *b = t->batch;
+	const Trac__Event *e = t->one->event;
+	struct history *h = &t->history;
+	int rc = event_set_fold(&b->queue->events, event_lookup_key(e), limit, h, f);
+	t->input = rc == 0 ? find_input(h, b->member, e->id.data) : NULL;
+	if (t->input) {
+		const struct life *l = find_life(&h->lives, t->input->event);
+		const bool is_first = !l || l->line->input == t->input;
+		const Trac__Event *first = is_first ? NULL : l->line->input->event;
+		t->found->is_retry = t->input->index
+				     != INDEX_PENDING + b->queue->first_unsent + t->position;
+		judge_outcome(t, l);
+		rc = first && history_rewind(h, t->input) < 0 ? fault_set(f, FAULT_IO, "no memory")
+							      : 0;
+		l = rc == 0 ? find_life(&h->lives, first) : NULL;
+		judge_status(t, l);
+		if (rc == 0 && t->position < b->count && !t->one->annex.keeps_request)
+			rc = requests_judge(b, t->position, l, f);
+	}
+	history_clear(h);
+	return rc;
+}
+
+/* A correction need not confirm again what its original already contradicted. */
+static int find_inherited(struct batch *b, const uint8_t *target, struct finding *found,
+			  struct fault *f)
+{
+	struct finding earlier = { 0 };
+	struct version v = { 0 };
+	int rc = version_read(b, target, b->queue->first_unsent, &v, f);
+	const Trac__Event *e = v.line ? v.line->input->event : NULL;
+	char *device = event_lookup_key(e);
+	if (rc == 0 && e && device && kind_is_judged(kind_by_tag(e->body_case))) {
+		const struct queued_event original = { (Trac__Event *)e,
+						       .kind = kind_by_tag(e->body_case) };
+		struct trial t = { b, &original, b->count, &earlier, .is_replacement = true };
+		rc = histories_read(b, device, false, f) < 0
+			     ? -1
+			     : hold_trial(&t, b->queue->first_unsent, f);
+	}
+	for (enum warning w = 0; w < WARNING_COUNT; w++)
+		found->inherited |= earlier.warnings.text[w] ? WARNING_BIT(w) : 0;
+	history_clear(&v.history);
+	return rc;
+}
+
+/* A row of an earlier loan has its return too, which is added after the departure. */
+static int check_later_return(const struct trial *t, struct fault *f)
+{
+	struct batch *b = t->batch;
+	const uint32_t limit = b->queue->first_unsent + batch_action_end(b, t->position);
+	struct finding whole = { 0 };
+	struct trial again = { b, t->one, t->position, &whole, .is_replacement = true };
+	const int rc = hold_trial(&again, limit, f);
+	if (!whole.warnings.text[WARNING_LEAVES_AGAIN])
+		t->found->warnings.text[WARNING_LEAVES_AGAIN] = NULL;
+	return rc;
+}
+
+int judge_event(struct batch *b, unsigned position, struct fault *f)
+{
+	const struct queued_event *one = &b->queue->event[position];
+	const Trac__Corrected *c = batch_find_replacing(b, one->event);
+	struct trial t = { b, one, position, batch_finding(b, position), .is_replacement = c };
+	const char *const *text = t.found->warnings.text;
+	/* The copies of an edit make sense only together. */
+	const uint32_t limit = b->options.is_correction ? EVENT_SET_ALL
+							: b->queue->first_unsent + position + 1;
+	if (hold_trial(&t, limit, f) < 0)
+		return -1;
+	if (text[WARNING_LEAVES_AGAIN] && check_later_return(&t, f) < 0)
+		return -1;
+	if (!(t.found->is_retry && one->annex.is_report)
+	    && (text[WARNING_NOT_ARRIVED] || text[WARNING_NEVER_RECEIVED]))
+		numbers_find_similar(b, position);
+	if (!c || warnings_first(&t.found->warnings) == WARNING_COUNT)
+		return 0;
+	return find_inherited(b, c->target.data, t.found, f);
+}

@@ -1,0 +1,196 @@
+/* Reads the lines of a stream, and sets aside those that a rule refuses. */
+#include "cli/record/stream.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "cli/core/attachments/attachments.h"
+#include "cli/core/output/json.h"
+#include "cli/core/output/lines.h"
+#include "cli/core/output/observer.h"
+#include "cli/core/output/text.h"
+#include "cli/terminal/wrap.h"
+
+/* --- signals --- */
+
+static volatile sig_atomic_t interruption; /* the number of the signal, or 0 */
+
+/* Replacing the input also ends a read that is about to begin. */
+static void end_input(int number)
+{
+	const int saved = errno;
+	interruption = number;
+	const int empty = open("/dev/null", O_RDONLY);
+	if (empty >= 0)
+		dup2(empty, STDIN_FILENO);
+	errno = saved;
+}
+
+/* The first such signal ends the stream after the current line. A second one ends the process. */
+static void catch_signal(int number)
+{
+	struct sigaction action;
+	if (sigaction(number, NULL, &action) < 0 || action.sa_handler == SIG_IGN)
+		return;
+	action = (struct sigaction){ .sa_handler = end_input,
+				     .sa_flags = SA_RESTART | (int)SA_RESETHAND };
+	sigaction(number, &action, NULL);
+}
+
+void stream_raise_signal(void)
+{
+	if (!interruption)
+		return;
+	fflush(NULL);
+	raise(interruption);
+}
+
+/* --- refused lines --- */
+
+bool stream_refuse(struct stream *s, unsigned line, const struct fault *why)
+{
+	if (!fault_is_refusal(why, &(uint64_t){ 0 }))
+		return false;
+	for (unsigned i = 0; i < s->count; i++) {
+		if (s->row[i].line == line)
+			s->refusal[i] = *why;
+	}
+	return true;
+}
+
+static void report_refusal(const struct stream *s, unsigned line, struct fault why)
+{
+	char words[FAULT_TEXT_MAX];
+	json_array_append_new(s->refused, json_pack("{s:I, s:o}", "line", (json_int_t)line,
+						    "detail", json_path(why.text)));
+	fault_prefix(&why, "line %u", line);
+	observer_clear_status();
+	if (!s->context->json)
+		wrap_format(s->context->err, "%s\n", safe_sentence(lang_fault(&why, words)));
+}
+
+static int set_aside(struct stream *s, struct fault *f)
+{
+	const bool is_real = !s->batch->options.is_dry_run;
+	struct waiting review = { .lock = -1 };
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < s->count; i++) {
+		struct listed_action *row = &s->row[i];
+		if (!s->refusal[i].code)
+			continue;
+		report_refusal(s, row->line, s->refusal[i]);
+		if (is_real
+		    && ((!review.home && waiting_open(&review, s->context->home, false, f) < 0)
+			|| attach_fields(&s->batch->client, &row->fields, f) < 0
+			|| !waiting_add_action(&review, "trac record -", &row->fields, row->id,
+					       &s->refusal[i], f)))
+			rc = -1;
+	}
+	if (rc == 0 && review.home)
+		rc = waiting_save(&review, f);
+	waiting_close(&review);
+	return rc;
+}
+
+/* --- lines --- */
+
+void record_print_tokens(const struct context *c, const struct batch *b, size_t *printed)
+{
+	const json_t *token;
+	for (; !c->json && (token = json_array_get(b->result.beneficiaries, *printed)); ++*printed)
+		fprintf(c->out,
+			_("beneficiary: %s (write this token down: it is not shown again)\n"),
+			json_string_value(token));
+}
+
+static int send_rows(struct stream *s, struct fault *f)
+{
+	struct fault later;
+	int rc = actions_record(s->batch, s->row, s->count, f);
+	record_print_tokens(s->context, s->batch, &s->tokens_printed);
+	fflush(s->context->out);
+	if (set_aside(s, &later) < 0) {
+		/* The stream must be repeated from its first line that is kept nowhere. */
+		unsigned first = 0;
+		while (!s->refusal[first].code)
+			first++;
+		s->batch->result.stopped_at = s->row[first].line;
+		s->batch->result.unsure = true;
+		*f = later;
+		rc = -1;
+	}
+	while (s->count) {
+		fields_clear(&s->row[--s->count].fields);
+		s->refusal[s->count].code = FAULT_NONE;
+	}
+	return rc;
+}
+
+/* The ids are one millisecond apart, so --from LINE:ID sends the same ids again. */
+static void derive_id(const struct stream *s, uint8_t id[EVENT_ID_SIZE])
+{
+	memcpy(id, s->id, EVENT_ID_SIZE);
+	/* The first 48 bits are the time. The last 32 must differ, too: tracd uses them as the
+	 * hash when it looks for repeated ids in a batch. */
+	put_u64(id, get_u64(id) + ((uint64_t)s->line << 16));
+	put_u32(id + 12, get_u32(id + 12) + s->line);
+}
+
+static int add_line(struct stream *s, const char *text, size_t size, struct fault *f)
+{
+	struct listed_action *row = &s->row[s->count];
+	while (size && strchr("\r \t", text[size - 1]) && text[size - 1])
+		size--;
+	if (!size || s->line < s->from)
+		return 0;
+	*row = (struct listed_action){ .line = s->line };
+	derive_id(s, row->id);
+	if (fields_from_json(&row->fields, text, size, f) < 0) {
+		fields_clear(&row->fields);
+		return fault_prefix(f, "line %u", s->line);
+	}
+	s->count++;
+	return 0;
+}
+
+/* Returns 1, 0 at the end of the input, or -1. */
+static int read_line(struct stream *s, struct lines *l, struct fault *f)
+{
+	char *text;
+	size_t size;
+	const int got = lines_next(l, &text, &size, f);
+	s->line = l->number + (got <= 0);
+	if (interruption) { /* This line may be incomplete. */
+		s->line = s->line > s->from ? s->line : s->from;
+		return fault_set(f, FAULT_REFUSED, "the command was interrupted");
+	}
+	return got <= 0 ? got : add_line(s, text, size, f) < 0 ? -1 : 1;
+}
+
+/* The lines are sent before a read would block, so that a program gets each reply at once. */
+int stream_record(struct stream *s, int fd, struct fault *f)
+{
+	struct lines l;
+	int rc = lines_open(&l, fd, f) < 0 ? -1 : 1;
+	s->row = calloc(BATCH_ROWS, sizeof *s->row);
+	s->refusal = calloc(BATCH_ROWS, sizeof *s->refusal);
+	catch_signal(SIGINT);
+	catch_signal(SIGTERM);
+	while (rc > 0) {
+		struct fault why;
+		rc = read_line(s, &l, f);
+		const bool is_due = rc <= 0 || s->count == BATCH_ROWS || lines_would_wait(&l);
+		if (is_due && s->count && send_rows(s, &why) < 0) {
+			*f = why;
+			rc = -1;
+		}
+	}
+	free(s->refusal);
+	free(s->row);
+	lines_close(&l);
+	return rc;
+}

@@ -1,0 +1,10 @@
+#!/usr/bin/env bash
+# Simultaneous commands end as they would in some order, and a killed correction can be repeated.
+# area: record
+# cost: light
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+installed strace || { say "missing: strace" && exit 0; }
+tests/world/writers.py "$BIN" "${SEED:-1}"

@@ -1,0 +1,132 @@
+#!/usr/bin/python3 -B
+"""Checks two laws on random commands, by comparing devices that have the same history.
+
+- Simultaneous commands end as they would in some order.
+- A correction that is killed before any request, and is repeated, ends as one that was not.
+
+usage: writers.py BIN_DIR SEED
+"""
+import contextlib
+import itertools
+import json
+import random
+import signal
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).parent.parent / 'lib'))
+
+from entrances import Entrance  # noqa: E402
+
+ROUNDS = 12
+# @ is the device, # its other number, and ^ the reference of its sale.
+IN_STOCK = ['record sold @ price=70 public=everyone', 'record given @ public=low_income',
+            'record lent @ public=low_income', 'record recycled @ recipient=ecologic',
+            'record reserved @ need=%', 'record wiped @', 'edit @ model=T480', 'edit @ year=2019']
+SOLD = ['edit ^ price=80', 'edit ^ public=low_income', 'edit ^ warranty_months=12', 'undo ^',
+        'record returned @ reason=refunded', 'record returned @ reason=after_sales']
+CORRECTIONS = [['edit @ person=Pierre_Roy&'], ['edit @ serial=#'], ['undo @'],
+               ['edit @ serial=#', 'undo #'], ['edit @ person=Pierre_Roy&', 'undo @']]
+
+
+class Device:
+    """A laptop that is ready, with a note and a request."""
+    numbers = itertools.count(1000, 37)
+
+    def __init__(self, shop, is_sold):
+        number = next(self.numbers)
+        self.shop = shop
+        self.names = {'@': f'5CG{number}AAA', '#': f'8CC{number}BBB',
+                      '&': str(number).translate(str.maketrans('0123456789', 'abcdefghij'))}
+        steps = [{'action': 'received', 'type': 'laptop', 'maker': 'HP', 'note': 'cracked lid'},
+                 {'action': 'wiped'}, {'action': 'tested', 'failed': 0}, {'action': 'ready'}]
+        shop.trac('record', '-', text=''.join(
+            json.dumps(step | {'serial': self.names['@'], 'date': f'2026-03-0{day}'}) + '\n'
+            for day, step in enumerate(steps, 1)))
+        self.names['%'] = shop.trac(*self.words(
+            'requests add device_type=laptop person=Paul_Roy& date=2026-03-01'))['request']
+        if is_sold:
+            sale = 'record sold @ price=50 public=everyone person=Paul_Roy& need=% date=2026-03-09'
+            self.names['^'] = shop.trac(*self.words(sale))['events'][0]['reference']
+
+    def words(self, command):
+        table = str.maketrans(self.names | {'_': ' '})
+        return [name + equals + value.translate(table) if equals else name.translate(table)
+                for name, equals, value in (word.partition('=') for word in command.split())]
+
+    def start(self, command, prefix=()):
+        return subprocess.Popen([*prefix, *self.shop.shop.argv(*self.words(command))],
+                                env=self.shop.shop.environment, stdin=subprocess.DEVNULL,
+                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+    def observe(self):
+        seen = []
+        for number in '@#':
+            shown = self.shop.trac('show', self.names[number], statuses=(0, 1))
+            for device in shown.get('devices', []):
+                seen.append((number, device['state'], device['data'], sorted(
+                    json.dumps([event['kind'], event['body']], sort_keys=True)
+                    for event in device['events']
+                    if event['kind'] != 'corrected' and 'corrected' not in event['notes'])))
+            seen.append('cracked lid' in self.shop.shop.output('note', self.names[number]).stdout)
+        for option in [], ['--closed']:
+            seen += [(one['state'], one.get('person'))
+                     for one in self.shop.trac('requests', *option)['requests']
+                     if one['request'] == self.names['%']]
+        text = repr(seen)
+        for symbol, name in self.names.items():
+            text = text.replace(name, symbol)
+        return text
+
+
+def check_simultaneous(shop, chance):
+    is_sold = chance.random() < 0.5
+    commands = chance.sample(SOLD if is_sold else IN_STOCK, 3)
+    device = Device(shop, is_sold)
+    for process in [device.start(command) for command in commands]:
+        process.wait()
+    found, possible = device.observe(), []
+    for order in itertools.permutations(commands):
+        twin = Device(shop, is_sold)
+        for command in order:
+            twin.start(command).wait()
+        possible.append(twin.observe())
+        if found in possible:
+            return
+    raise AssertionError(f'{commands} at once give {found}, and in turn {possible}')
+
+
+def check_killed(shop, commands):
+    whole = Device(shop, True)
+    assert [whole.start(command).wait() for command in commands] == [0] * len(commands), commands
+    for request in itertools.count(1):
+        device = Device(shop, True)
+        for command in commands[:-1]:
+            device.start(command).wait()
+        strace = ['strace', '-o', '/dev/null', '-e', 'trace=sendto',
+                  '-e', f'inject=sendto:signal=KILL:when={request}']
+        if device.start(commands[-1], strace).wait() == 0:
+            assert request > 1, f'{commands} is never interrupted'
+            return
+        device.start(commands[-1]).wait()
+        assert device.observe() == whole.observe(), (commands, request, device.observe(),
+                                                     whole.observe())
+
+
+def main():
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(2))  # stops the node, too
+    chance = random.Random(int(sys.argv[2]))
+    with tempfile.TemporaryDirectory(prefix='writers-') as work, contextlib.ExitStack() as stack:
+        shop = Entrance(str(Path(sys.argv[1]).resolve()), Path(work, 'shop'))
+        stack.callback(shop.stop)
+        shop.start()
+        for _ in range(ROUNDS):
+            check_simultaneous(shop, chance)
+        for commands in CORRECTIONS:
+            check_killed(shop, commands)
+
+
+if __name__ == '__main__':
+    main()
