@@ -129,10 +129,12 @@ log() {
 }
 import_log() { log "$@" && trac shop import --own-disks "$WORK/nwipe.log" </dev/null; }
 wipe_of() {
-	trac shop show "$1" --json |
-		jq -r '.devices[0].events[] | select(.kind == "data_erased" and .notes == []).reference'
+	trac shop show "$1" --json | jq -r '.devices[0].events[] |
+		select(.kind == "data_erased" and .notes == []).reference'
 }
-has_no_disk() { assert_json "[.devices[].disks[].serial] | index(\"$2\") | not" trac shop show "$1" --json; }
+has_no_disk() {
+	assert_json "[.devices[].disks[].serial] | index(\"$2\") | not" trac shop show "$1" --json
+}
 
 say "a report of a machine that never arrived is recorded, unless it may be one in stock"
 says 'trac record received 8CC7000GGG' import_log 8CC7000GGG WD7000GGG
