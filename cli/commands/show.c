@@ -74,7 +74,7 @@ static int attest(const struct context *c, const char *query, bool detail, struc
 		struct claim claim;
 		int rc = claim_of_lookup(&claim, &k->view, f);
 		if (rc == 0)
-			rc = attested_fetch(out, k, &claim, attempt, f);
+			rc = attested_fetch(out, k, &claim, attempt, false, f);
 		free(claim.device);
 		if (rc <= 0)
 			return rc;

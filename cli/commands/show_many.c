@@ -27,7 +27,6 @@ struct listing {
 /* Appends the verdict for people, and returns its key. */
 static const char *write_verdict(const struct number_verdict *n, bool french, struct buffer *out)
 {
-	const bool is_weak = n->is_below_level && !data_is_left(n->data);
 	const bool is_elsewhere = data_is_gone(n->data) && !data_is_gone(n->donor_data);
 	const bool is_screen = n->device && n->device->type == TRAC__DEVICE_TYPE__SCREEN;
 	if (!n->matches) {
@@ -42,8 +41,6 @@ static const char *write_verdict(const struct number_verdict *n, bool french, st
 		write_format(out, _("ALARM: %s"), alarm_label(n->alarm->kind, french));
 	else if (is_elsewhere)
 		write_format(out, "%s", _("DATA MAY REMAIN on a removed disk"));
-	else if (is_weak)
-		write_format(out, "%s", _("WIPE TOO WEAK"));
 	else if (n->data == DATA_UNKNOWN)
 		write_format(out, "%s",
 			     is_screen ? _("no storage expected") : _("may contain data"));
@@ -61,7 +58,7 @@ static const char *write_verdict(const struct number_verdict *n, bool french, st
 		return n->alarm ? "alarm" : "rule_broken";
 	if (is_elsewhere)
 		return data_state_name(n->donor_data);
-	return is_weak ? "below_level" : data_state_name(n->data);
+	return data_state_name(n->data);
 }
 
 /* A cell of a CSV file has the names with spaces between them. */

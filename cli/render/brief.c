@@ -517,7 +517,10 @@ static void print_present_disks(const struct brief *b, unsigned life)
 			brief_tell(
 				b, INK_STRONG,
 				_("Disks: none is recorded, so the device may still contain data"));
-		else if (l->data == DATA_TO_ERASE || l->data == DATA_FAILED)
+		else if (l->data == DATA_WEAK)
+			say(b, INK_STRONG, has_disks(l) ? _("Disks: %s") : _("Storage: %s"),
+			    data_state_label(l->data, b->french));
+		else if (data_is_left(l->data))
 			say(b, INK_STRONG, has_disks(l) ? _("Disks: %s") : _("Storage: %s"),
 			    all ? _("NO RECORDED WIPE of an unlisted disk with no serial number")
 			    : l->data == DATA_FAILED ? _("DATA ON IT: the wipe failed")
@@ -542,9 +545,9 @@ void brief_disks(const struct brief *b, unsigned life)
 static void print_required_method(const struct brief *b, const struct life *l)
 {
 	const struct view *v = b->view;
-	const struct device_erasure e = device_erasure(&v->lives, &v->parts, l);
-	if (life_is_here(l) && life_step(&v->lives, &v->parts, l) == STEP_WIPE
-	    && (e.method || e.is_below_level))
+	const struct device_erasure e = device_erasure(&v->lives, l);
+	if (life_is_here(l) && life_step(l) == STEP_WIPE
+	    && e.method)
 		say(b, INK_STRONG, _("Not ready: %s."), _(erasure_method_advice(e.method)));
 }
 
@@ -573,6 +576,9 @@ static void print_other_cause(const struct brief *b, const struct alarm *a)
 	const struct life *l = a->device < 0 ? NULL : &b->view->lives.life[a->device];
 	const Trac__Event *e = a->at->event;
 	const int name = l ? life_ident(l) : -1;
+	if (a->is_weak)
+		brief_tell(b, INK_PLAIN,
+			   _("A wipe is recorded, but the donor's data require a stronger one."));
 	if (a->late)
 		say(b, INK_PLAIN, _("An event dated %s reports that the device still held data, "
 				    "after its recorded departure. If the device had come back to "

@@ -51,20 +51,6 @@ static void print_task(const struct brief *b, const struct life *l, const struct
 	}
 }
 
-/* A number with a citation, and a placeholder, have a short form that fits on the line. */
-static void write_changes(const struct disk_entry *d, const struct fields *changes,
-			  struct buffer *text)
-{
-	if (d->serial ? changes->count > 1 : fields_value(changes, "medium.wwn") != NULL) {
-		write_format(text, " %s",
-			     shell_command("disk=%s", d->serial ? d->serial : "another").text);
-		return;
-	}
-	for (const struct field *c = changes->at; c < changes->at + changes->count; c++)
-		write_format(text, " %s",
-			     shell_command(*c->value ? "%s=%s" : "%s=", c->name, c->value).text);
-}
-
 /* Writes the command that states the disk of an event, or returns false if there is none. */
 static bool write_answer(const struct brief *b, const struct life *l, const struct life_line *line,
 			 const struct disk_entry *d, struct buffer *text)
@@ -72,11 +58,15 @@ static bool write_answer(const struct brief *b, const struct life *l, const stru
 	char word[DISK_WORD_SIZE], reference[REFERENCE_MAX];
 	struct fields changes = { 0 };
 	const int name = life_ident(l);
-	const struct life_line *edited = disk_question_answer(l, line, d, &changes);
-	if (edited) {
-		bundle_reference(view_entry(b->view, edited), reference);
-		write_format(text, "  %s", shell_command("trac edit %s", reference).text);
-		write_changes(d, &changes, text);
+	if (disk_question_answer(l, line, d, &changes)) {
+		struct buffer ignored = { .max = TEXT_MAX };
+		disk_question_describe(l, line, d, word, &ignored);
+		buffer_clear(&ignored);
+		bundle_reference(view_entry(b->view, line), reference);
+		write_format(text, "  %s",
+			     shell_command("trac edit %s disk=%s", reference,
+					   d->serial ? d->serial : word)
+				     .text);
 		fields_clear(&changes);
 		return true;
 	}

@@ -94,13 +94,11 @@ const char *talk_last(const struct talk *s, const struct form_step *step)
 {
 	char name[128];
 	last_name(s, step->field, name);
-	/* A false "wiped" is the worst that can be said: a person says so for each disk. Without a
-	 * serial, the type alone says which one: an inventory that comes later credits the wipe to
-	 * such a disk. */
-	const bool is_witnessed = is_wiped_type(s, step->field)
-		? !s->form.known.is_loose && !fields_value(&s->form.event, "medium.serial")
-		: form_is_wipe(s->form.kind) && (!strcmp(step->field, "result")
-					    || !strcmp(step->field, "verification"));
+	/* A person states the type of each disk, and the outcome of each wipe. */
+	const bool is_witnessed = !strcmp(step->field, "medium.type")
+				  || (form_is_wipe(s->form.kind)
+				      && (!strcmp(step->field, "result")
+					  || !strcmp(step->field, "verification")));
 	if (is_witnessed || form_is_single(step->field) || form_disk_ask(&s->form, step->field))
 		return NULL;
 	return talk_recall(s, name);
@@ -292,6 +290,9 @@ void talk_kind_begin(struct talk *s, const struct kind *k, const struct form_now
 	talk_drop_event(s);
 	if (talk_ask_thing(s, k) || !allow_kind(s, k, out))
 		return;
+	char type[128];
+	last_name(s, "medium.type", type);
+	talk_remember(s, type, ""); /* An answer for several devices must be given with them. */
 	const bool is_unsent = k->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED && s->form.kind != k;
 	if (form_start_event(&s->form, &f) == 0
 	    && (!is_unsent || fields_add(&s->form.event, "origin", "network", &f) == 0)) {

@@ -89,6 +89,8 @@ static unsigned needed_first(const struct form_known *k, unsigned tag)
 	const unsigned end = k->decision == TRAC__AUDIT_DECISION__PARTS
 		? TRAC__EVENT__BODY_DISMANTLED : k->decision == TRAC__AUDIT_DECISION__WEEE
 		? TRAC__EVENT__BODY_WEEE_HANDED_OVER : 0;
+	if ((is_for_use || tests) && k->status.data == DATA_WEAK)
+		return required_kind(k);
 	if (tests && k->place.last_tag == TRAC__EVENT__BODY_DATA_ERASED && is_left)
 		return TRAC__EVENT__BODY_DATA_ERASED;      /* it failed, or there is another disk */
 	if ((is_for_use || tests) && end)
@@ -97,8 +99,6 @@ static unsigned needed_first(const struct form_known *k, unsigned tag)
 		return TRAC__EVENT__BODY_REPAIRED;
 	if (is_for_use && (may_have_data(k) || k->status.doubts))
 		return TRAC__EVENT__BODY_DATA_ERASED;
-	if (is_for_use && k->status.erasure.is_below_level)
-		return required_kind(k);
 	if (is_for_use && k->status.locks)
 		return TRAC__EVENT__BODY_UNLOCKED;
 	return declares && !k->status.is_tested ? TRAC__EVENT__BODY_TESTED : tag;

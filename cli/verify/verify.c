@@ -251,7 +251,7 @@ static void say_short_devices(const struct context *c, const struct view *v,
 			      const struct claim *claim)
 {
 	struct line data = { .french = c->french }, now = { .french = c->french };
-	unsigned by_data[DATA_FAILED + 1] = { 0 }, by_state[STATE_LOST + 1] = { 0 }, count = 0;
+	unsigned by_data[DATA_STATES] = { 0 }, by_state[STATE_LOST + 1] = { 0 }, count = 0;
 	const struct life *named[NAMED_DEVICES];
 	char number[NUMBER_TEXT];
 	for (unsigned i = 0; i < v->lives.count; i++) {
@@ -271,7 +271,7 @@ static void say_short_devices(const struct context *c, const struct view *v,
 			say_device(c, v, named[i]);
 		return;
 	}
-	for (unsigned i = 0; i <= DATA_FAILED; i++)
+	for (unsigned i = 0; i < DATA_STATES; i++)
 		add_count(&data, data_state_label(i, c->french), by_data[i]);
 	for (unsigned i = 0; i <= STATE_LOST; i++)
 		add_count(&now, life_state_label(i, c->french), by_state[i]);

@@ -24,7 +24,7 @@
 #define ORDER(name) TRAC__DEVICE_ORDER__ORDER_##name
 #define WAY(name) TRAC__WAY__WAY_##name
 #define VIEWS (VIEW(INCOMPLETE) + 1)
-#define STAGES ((STATE_LOST + 1) * (DATA_FAILED + 1))
+#define STAGES ((STATE_LOST + 1) * DATA_STATES)
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
 
 /* Devices of a group in one reply. Reading their events takes about 10 ms. */
@@ -219,7 +219,6 @@ static unsigned step_of(const struct held *h)
 	return step_awaited((struct readiness){
 		.type = type,
 		.data = h->class.data,
-		.is_below_level = h->class.is_below_level,
 		.in_repair = h->class.in_repair,
 		.is_broken = h->class.is_broken,
 		.is_locked = h->class.is_locked,
@@ -477,7 +476,7 @@ static bool note_oldest(void *ctx, const struct held *h)
 static void count_class(void *ctx, const struct held *class, uint64_t count, uint64_t cents)
 {
 	struct list *w = ctx;
-	Trac__Stage *s = &w->stage[class->class.state * (DATA_FAILED + 1) + class->class.data];
+	Trac__Stage *s = &w->stage[class->class.state * DATA_STATES + class->class.data];
 	(void)cents;
 	w->total += count;
 	w->wanted += class_matches(w, class) ? count : 0;
@@ -797,7 +796,6 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 	SET(r, locked, h->class.is_locked);
 	SET(r, broken, h->class.is_broken);
 	SET(r, declared, h->class.is_declared);
-	SET(r, below_level, h->class.is_below_level);
 	SET(r, way, h->class.way);
 	if (h->class.way)
 		fill_departure(w, h, o);
@@ -820,8 +818,13 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 		r->device = event_device(o->since);
 	if (luhn_is_valid(h->serial)) /* Phones that share a serial number are named by IMEI. */
 		r->device = memcpy(o->disk, h->serial, IMEI_SIZE);
-	if (*h->disk)
-		r->device = memcpy(o->disk, h->disk, sizeof o->disk);
+	if (*h->disk) {
+		const char *number = h->disk;
+		if (!w->asked->codes)
+			texts_return_text(privatedb_texts(w->queries->privatedb), &number);
+		snprintf(o->disk, sizeof o->disk, "%.*s", TEXT_MAX, number);
+		r->device = o->disk;
+	}
 }
 
 /* A cursor is the key of the last device; for the default order, only its place. Between the parts

@@ -410,6 +410,7 @@ void server_check_health(struct server *self)
 		{ TOPIC_REASSESS, check_reassessed },
 		{ TOPIC_SQL, check_sql },
 		{ TOPIC_SILENT, members_check_silence },
+		{ TOPIC_CERTIFICATE, certificates_check },
 	};
 	struct fault f;
 	bool lacks_backup = false; /* Before the first backup, three alerts have this one cause. */

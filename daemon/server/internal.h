@@ -28,6 +28,10 @@ struct server {
 	struct hub_work *hub_work; /* This is NULL until another node asks. */
 	int64_t few_since_ms;      /* Cosignatures have been missing since then. */
 	struct {
+		struct fault result;
+		int64_t next_ms; /* on the steady clock; the result is reused until then */
+	} certificates;
+	struct {
 		server_reloader *run;
 		void *ctx;
 	} reloader;
@@ -172,6 +176,8 @@ request_handler answer_recover;
 int64_t members_silent_since_ms(const struct server *self, struct txn *t, const struct member *m);
 /* Fails with the text of an alert if one of those workshops has been silent for a month. */
 int members_check_silence(struct server *self, struct fault *f);
+/* Fails if later events contradict the word "erased" on a certificate that this node has made. */
+int certificates_check(struct server *self, struct fault *f);
 /* Members and what they recorded; links, and the addresses to dial. */
 request_handler answer_members;
 request_handler answer_peers;

@@ -300,7 +300,7 @@ static void take_life(const struct server *self, const struct folded *d, unsigne
 	out->found = FOUND_ONE;
 	out->type = (uint8_t)l->type;
 	const struct life_line *lost = life_find_last(l, ANY_CYCLE, EVENT_KIND(LOST));
-	const bool is_ready = life_is_ready(&d->history.lives, &d->history.parts, l);
+	const bool is_ready = life_is_ready(l);
 	out->stage = life_is_abandoned(l) ? STAGE_ABANDONED
 		     : is_ready           ? STAGE_READY
 					  : stage_of(l, lost ? lost->input->event : NULL);

@@ -48,6 +48,8 @@
 #define EVENT_ATTACHMENTS_MAX 16
 /* Lists inside a body. The longest are the serials announced for one lot. */
 #define EVENT_LIST_MAX 512
+/* The disks of one device that can be judged. The largest rack servers have about a hundred. */
+#define DEVICE_DISKS_MAX 128
 
 /* 397 workshops and the hubs, times ten. A registry of this size takes 6 MiB. */
 #define MEMBERS_MAX 4096

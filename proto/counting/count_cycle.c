@@ -432,7 +432,7 @@ void count_cycle(struct counting *w, unsigned number)
 		count_source(w, COUNT_REFURBISHED, c->counted_at, (unsigned)made, &s);
 	else if (c->lapse)
 		count_source(w, COUNT_LAPSED, c->lapsed_at, c->lapse, &s);
-	if (number + 1 == w->life->cycle_count && life_is_ready(w->lives, w->parts, w->life)
+	if (number + 1 == w->life->cycle_count && life_is_ready(w->life)
 	    && !life_is_abandoned(w->life))
 		count_stock(w, c);
 }

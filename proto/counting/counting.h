@@ -15,9 +15,9 @@
 
 /* The version of the counting rules. Raise it when the same events give other measures; each node
  * then counts all devices again. */
-#define FOLD_RULES 26
+#define FOLD_RULES 27
 /* The first version with the current rule for "erased". After older ones, trac reassess is due. */
-#define FOLD_RULES_EVIDENCE 25
+#define FOLD_RULES_EVIDENCE 27
 
 /* Replaces the missing département of a hand-over while its workshop counts it. The device then has
  * the workshop's département as its destination, which I09 does not consider known. */

@@ -124,7 +124,8 @@ unsigned life_locks(const struct life *l, unsigned cycle)
 
 bool life_holds_user_files(const struct life *l)
 {
-	const bool is_wipe_begun = l->data == DATA_FAILED || l->data == DATA_DOUBTED;
+	const bool is_wipe_begun = l->data == DATA_FAILED || l->data == DATA_DOUBTED
+				   || l->data == DATA_WEAK;
 	return l->in_repair && device_may_hold_data(l->data, l->type) && !is_wipe_begun;
 }
 

@@ -67,9 +67,6 @@ struct device_origin {
 /* The donor and the lot are those of the last arrival that names one, or else those of the
  * announcement. A device that arrives without a donor has none if several donors announced it. */
 struct device_origin life_origin(const struct life *l, unsigned cycle);
-/* Returns true if the donor that an event names is the wanted one. A wanted SIREN also matches the
- * SIRET of each of the company's sites. NULL matches nothing. */
-bool is_same_donor(const char *named, const char *wanted);
 /* Returns the last event of the cycle that names a lot, or NULL. The stock lists the device under
  * that lot, which differs from that of its origin once the workshop has moved it to another. */
 const struct life_input *cycle_lot(const struct life *l, unsigned cycle);
@@ -171,40 +168,6 @@ bool disk_is_cited_as_original(const struct life *l, const struct disk_entry *d)
 
 /* --- The required erasure (erasure.c) --- */
 
-/* The history decides whether a disk is erased. These functions decide whether that erasure is as
- * thorough as the donor's data require, for readiness, warnings, verdicts and certificates. */
-
-/* The cycle of a line. An announcement between two cycles belongs to the later one. */
-unsigned life_line_cycle(const struct life *l, unsigned line);
-/* Iterates over the announcements and collections of the whole lot in which the device arrived.
- * `*cursor` starts at 0. Returns NULL at the end. */
-const struct life_input *device_next_lot_event(const struct lives *all, const struct life *l,
-					       unsigned cycle, unsigned *cursor);
-
-struct sensitivity {
-	Trac__Sensitivity value;     /* 0: not stated */
-	const struct life_input *at; /* the event that states it */
-};
-/* Returns the strictest sensitivity that an event of the cycle, or of its lot, states. */
-struct sensitivity device_sensitivity(const struct lives *all, const struct life *l,
-				      unsigned cycle);
-
-/* The levels of NIST SP 800-88, numbered as in law.tsv. */
-enum wipe { WIPE_NONE, WIPE_CLEAR, WIPE_PURGE, WIPE_DESTROYED };
-/* Returns the level that the last erasure of a disk has reached. */
-enum wipe disk_wipe_level(const struct life *l, const struct passage_disk *disk);
-
-struct disk_erasure {
-	enum wipe achieved, required;
-	bool needs_verification;
-	bool is_below_level; /* erased, but less thoroughly than required */
-	const char *source;  /* the standard behind the requirement, or NULL */
-};
-/* Compares the last erasure of a disk with the requirement. A disk of unknown type is treated as a
- * hard disk. */
-struct disk_erasure disk_erasure(const struct life *l, const struct passage_disk *disk,
-				 Trac__Sensitivity sensitivity);
-
 /* The methods that meet a requirement, from the weakest to the strongest. */
 enum erasure_method {
 	METHOD_ANY,
@@ -218,11 +181,9 @@ struct device_erasure {
 	Trac__Sensitivity sensitivity;
 	/* The method for the disks that do not meet the requirement, or else for a further wipe. */
 	enum erasure_method method;
-	bool is_below_level; /* true of one of its disks */
 };
 /* Evaluates the disks that the device contains now. */
-struct device_erasure device_erasure(const struct lives *all, const struct parts *parts,
-				     const struct life *l);
+struct device_erasure device_erasure(const struct lives *all, const struct life *l);
 
 /* --- Readiness (step.c) --- */
 
@@ -233,16 +194,14 @@ enum device_step { STEP_WIPE, STEP_WORK, STEP_REPAIR, STEP_READY, STEPS };
 struct readiness {
 	Trac__DeviceType type;
 	enum data_state data;
-	bool is_below_level, in_repair, is_broken, is_locked, is_declared;
+	bool in_repair, is_broken, is_locked, is_declared;
 };
 
-/* A device waits for a wipe until it is erased to the level that its donor requires. */
 enum device_step step_awaited(struct readiness r);
 /* The same for a device whose history is at hand. */
-enum device_step life_step(const struct lives *all, const struct parts *parts,
-			   const struct life *l);
+enum device_step life_step(const struct life *l);
 /* A device is ready if it is at a workshop and waits for nothing but a hand-over. */
-bool life_is_ready(const struct lives *all, const struct parts *parts, const struct life *l);
+bool life_is_ready(const struct life *l);
 /* Returns true if the event makes earlier tests and declarations obsolete. */
 bool event_requires_retest(const Trac__Event *e);
 /* Returns true if the device is declared refurbished, and the declaration is not obsolete. */
@@ -300,7 +259,8 @@ enum watch_kind {
 	WATCH_DISK = 3,    /* a disk that holds data and is in no device */
 	WATCH_DISPUTE = 4, /* a disputed event, or one by a member that did not have the device */
 	WATCH_LARGE = 5,   /* a device with too many events to be counted */
-	WATCH_KINDS = 6
+	WATCH_SUSPECT = 6, /* see reassess_is_suspect(); the row has the cycle in place of a time */
+	WATCH_KINDS = 7
 };
 
 struct watch {

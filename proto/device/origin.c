@@ -8,62 +8,17 @@
 #include "proto/history/history.h"
 
 #define SIREN_DIGITS 9
-#define SIRET_DIGITS 14
 
 /* --- The donation --- */
-
-bool is_same_donor(const char *named, const char *wanted)
-{
-	char a[TEXT_MAX + 1], b[TEXT_MAX + 1];
-	if (!named || !wanted)
-		return false;
-	ident_scope(named, a);
-	ident_scope(wanted, b);
-	const bool is_siren = strlen(b) == SIREN_DIGITS && strspn(b, "0123456789") == SIREN_DIGITS;
-	if (is_siren && strlen(a) == SIRET_DIGITS)
-		return strncmp(a, b, SIREN_DIGITS) == 0;
-	return *a && strcmp(a, b) == 0;
-}
 
 static bool is_announcement(const struct life_line *line)
 {
 	return line->input->event->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED;
 }
 
-static bool is_away(enum life_state state)
-{
-	return state == STATE_DISTRIBUTED || state_is_final(state);
-}
-
-/* A donor who announces a device that has left for good is about to give it again. */
-unsigned life_line_cycle(const struct life *l, unsigned line)
-{
-	const struct life_line *at = &l->line[line];
-	if (!is_announcement(at) || at->cycle >= l->cycle_count)
-		return at->cycle;
-	const struct cycle *c = &l->cycle[at->cycle];
-	const int end = c->ended_at >= 0 ? c->ended_at : c->distributed_at;
-	if (end >= 0)
-		return at->cycle + (line > (unsigned)end);
-	return at->cycle + (is_away(at->state) && is_away(c->fate));
-}
-
 static bool belongs_to_cycle(const struct life *l, const struct life_line *line, unsigned cycle)
 {
 	return life_line_cycle(l, (unsigned)(line - l->line)) == cycle && line_counts(line);
-}
-
-/* This includes a report that the donor's device is missing. */
-static bool is_from_donor(const struct life_line *line)
-{
-	const Trac__Event *e = line->input->event;
-	if (line->is_reception)
-		return false;
-	if (e->body_case == TRAC__EVENT__BODY_RECEIVED)
-		return e->received->origin == TRAC__ORIGIN__EXTERNAL;
-	if (e->body_case == TRAC__EVENT__BODY_RETURNED)
-		return e->returned->reason == TRAC__RETURN_REASON__DONATED_BACK;
-	return e->body_case == TRAC__EVENT__BODY_COLLECTED;
 }
 
 /* Updates an origin with what a later event states. A type alone does not replace a named donor. */
@@ -86,7 +41,7 @@ struct device_origin life_origin(const struct life *l, unsigned cycle)
 	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
 		if (!belongs_to_cycle(l, line, cycle))
 			continue;
-		if (is_from_donor(line) && !event_reports_missing(line->input->event))
+		if (line_is_from_donor(line) && !event_reports_missing(line->input->event))
 			apply_event(&arrived, line);
 		if (!is_announcement(line))
 			continue;
@@ -115,39 +70,6 @@ const struct life_input *cycle_lot(const struct life *l, unsigned cycle)
 		const struct life_input *at = l->line[i].input;
 		if (at->event->lot && *at->event->lot && belongs_to_cycle(l, &l->line[i], cycle))
 			return at;
-	}
-	return NULL;
-}
-
-static bool is_same_text(const char *a, const char *b)
-{
-	return a && b && !strcmp(a, b);
-}
-
-/* The name of a lot is not unique, so the author or the donor must match too. */
-static bool has_arrived_in(const struct life *l, unsigned cycle, const struct life_input *lot)
-{
-	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		const struct life_input *own = line->input;
-		if (line->cycle == cycle && line_counts(line) && is_from_donor(line)
-		    && is_same_text(own->event->lot, lot->event->lot)
-		    && (is_same_text(own->author, lot->author)
-			|| is_same_text(event_donor(own->event), event_donor(lot->event))))
-			return true;
-	}
-	return false;
-}
-
-const struct life_input *device_next_lot_event(const struct lives *all, const struct life *l,
-					       unsigned cycle, unsigned *cursor)
-{
-	while (*cursor < all->other_count) {
-		const struct life_line *line = &all->other[(*cursor)++];
-		const Trac__Event__BodyCase kind = line->input->event->body_case;
-		if ((kind == TRAC__EVENT__BODY_DONATION_ANNOUNCED
-		     || kind == TRAC__EVENT__BODY_COLLECTED)
-		    && line_counts(line) && has_arrived_in(l, cycle, line->input))
-			return line->input;
 	}
 	return NULL;
 }

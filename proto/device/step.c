@@ -7,19 +7,18 @@ enum device_step step_awaited(struct readiness r)
 {
 	if (r.in_repair)
 		return STEP_REPAIR;
-	if (device_may_hold_data(r.data, r.type) || r.is_below_level)
+	if (device_may_hold_data(r.data, r.type))
 		return STEP_WIPE;
 	if (r.is_broken)
 		return STEP_REPAIR;
 	return r.is_declared && !r.is_locked ? STEP_READY : STEP_WORK;
 }
 
-enum device_step life_step(const struct lives *all, const struct parts *parts, const struct life *l)
+enum device_step life_step(const struct life *l)
 {
 	return step_awaited((struct readiness){
 		.type = l->type,
 		.data = l->data,
-		.is_below_level = device_erasure(all, parts, l).is_below_level,
 		.in_repair = life_holds_user_files(l),
 		.is_broken = life_is_broken(l),
 		.is_locked = life_locks(l, l->cycle_count) != 0,
@@ -27,9 +26,9 @@ enum device_step life_step(const struct lives *all, const struct parts *parts, c
 	});
 }
 
-bool life_is_ready(const struct lives *all, const struct parts *parts, const struct life *l)
+bool life_is_ready(const struct life *l)
 {
-	return life_is_here(l) && life_step(all, parts, l) == STEP_READY;
+	return life_is_here(l) && life_step(l) == STEP_READY;
 }
 
 bool event_requires_retest(const Trac__Event *e)

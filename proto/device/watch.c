@@ -8,7 +8,7 @@
 
 static const char *const names[WATCH_KINDS] = {
 	[WATCH_LIMBO] = "limbo",     [WATCH_ALARM] = "alarm", [WATCH_DISK] = "disk",
-	[WATCH_DISPUTE] = "dispute", [WATCH_LARGE] = "large",
+	[WATCH_DISPUTE] = "dispute", [WATCH_LARGE] = "large", [WATCH_SUSPECT] = "suspect",
 };
 
 const char *watch_name(enum watch_kind kind)

@@ -291,13 +291,12 @@ struct donor_disk {
 	bool is_back;                /* It went back to the donor with its data. */
 	const struct life_input *by; /* the last wipe or destruction, or NULL */
 };
-#define DONOR_DISKS_MAX 64
 
 struct donor_disks {
 	unsigned count;
 	bool more; /* The device has more disks than can be judged. */
 	bool none; /* An event states that it has no disk. */
-	struct donor_disk item[DONOR_DISKS_MAX];
+	struct donor_disk item[DEVICE_DISKS_MAX];
 };
 
 void donor_disks(const struct donation *p, const struct donor_device *d, struct donor_disks *out);
@@ -354,10 +353,20 @@ void lot_clear(struct lot *l);
 
 /* --- Devices that no longer count as erased (reassess.c) --- */
 
+/* A claim is one statement of a certificate about one device. The node that creates a certificate
+ * stores these hashes. The value of CLAIM_DATA is an outcome, and a loose disk has the cycle 0. */
+enum claim_type { CLAIM_ARRIVAL, CLAIM_ABSENCE, CLAIM_DATA, CLAIM_FATE };
+uint64_t claim_hash(const char *device, unsigned cycle, enum claim_type type, unsigned value);
+/* Writes the hashes of the claims that none of the donor's data remains. */
+#define CLEAN_CLAIMS 2
+void claim_hash_clean(const char *device, unsigned cycle, uint64_t out[CLEAN_CLAIMS]);
+
 /* These functions evaluate one cycle of the device h->lives.life[life]. */
 
 /* Returns true if the donor's certificate shows the device as erased, or as having no disk. */
 bool reassess_is_certified(const struct history *h, unsigned life, unsigned cycle);
+/* Returns true if no certificate would say that now, although an earlier one may have. */
+bool reassess_is_suspect(const struct history *h, unsigned life, unsigned cycle);
 /* Returns why the device does not count as erased, although it has a successful wipe or
  * destruction, or an issued certificate has counted it. Otherwise returns LOST_NOTHING. */
 enum lost_erasure reassess_cycle(const struct history *h, unsigned life, unsigned cycle,

@@ -41,7 +41,8 @@ static struct donor_disk describe_disk(const struct medium_fact *m)
 				   && m->destination == TRAC__MEDIUM_DESTINATION__BACK_TO_DONOR;
 	return (struct donor_disk){ .serial = m->said,
 				    .type = m->type,
-				    .data = m->doubts ? m->disk->data : medium_data(m),
+				    .data = medium_data(m) == DATA_DOUBTED ? m->disk->data
+									   : medium_data(m),
 				    .verified = m->verified,
 				    .reported = m->wiped_at && input_report(m->wiped_at),
 				    .is_back = is_with_donor && m->wipe == WIPE_NONE && !m->fresh,
@@ -54,7 +55,7 @@ void donor_disks(const struct donation *p, const struct donor_device *d, struct 
 	struct media_facts media;
 	media_find(&j, &media);
 	*out = (struct donor_disks){ .more = media.overflow, .none = media.none_at != NULL };
-	for (; out->count < media.count && out->count < DONOR_DISKS_MAX; out->count++)
+	for (; out->count < media.count && out->count < DEVICE_DISKS_MAX; out->count++)
 		out->item[out->count] = describe_disk(&media.item[out->count]);
 }
 
@@ -65,12 +66,12 @@ static bool has_data(const struct donor_disk *disk)
 
 static unsigned find_disk_troubles(const struct medium_fact *m, const struct donor_disk *disk)
 {
-	unsigned troubles = medium_data(m) == DATA_DOUBTED ? TROUBLE_DOUBT : 0;
+	unsigned troubles = m->doubts ? TROUBLE_DOUBT : 0;
 	if (!has_data(disk))
 		return troubles | (disk->is_back ? TROUBLE_BACK : 0);
-	troubles |= m->left_at ? TROUBLE_LEFT : 0;
+	troubles |= m->left_at && disk->data != DATA_WEAK ? TROUBLE_LEFT : 0;
 	troubles |= disk->data == DATA_FAILED ? TROUBLE_FAILED : 0;
-	return troubles | TROUBLE_WAITING;
+	return troubles | (disk->data == DATA_WEAK ? TROUBLE_LEVEL : TROUBLE_WAITING);
 }
 
 static unsigned find_disk_caveats(const struct medium_fact *m, const struct donor_disk *disk,
@@ -86,17 +87,11 @@ static unsigned find_disk_caveats(const struct medium_fact *m, const struct dono
 	return caveats;
 }
 
-/* An announcement under another serial number also states a sensitivity. The stricter one holds. */
-static Trac__Sensitivity find_sensitivity(const struct donation *p, const struct donor_device *d)
+/* Returns the sensitivity that an announcement under another serial number states. */
+static Trac__Sensitivity find_listed_sensitivity(const struct donation *p,
+						 const struct donor_device *d)
 {
-	struct judged j = judged_for_reader(p, d);
-	struct origin own, listed = { 0 };
-	origin_find(&j, &own);
-	j.life = d->listed_life;
-	j.cycle = 0;
-	if (j.life)
-		origin_find(&j, &listed);
-	return own.sensitivity > listed.sensitivity ? own.sensitivity : listed.sensitivity;
+	return d->listed_life ? device_sensitivity(p->lives, d->listed_life, 0).value : 0;
 }
 
 /* A device that came without a disk had none of the donor's data, whatever was fitted later. */
@@ -112,13 +107,16 @@ static void judge_disks(const struct donation *p, const struct media_facts *medi
 {
 	const Trac__DeviceType type = p->lives->life[d->life].type;
 	bool has_unerased = false;
-	d->sensitivity = find_sensitivity(p, d);
+	const Trac__Sensitivity own =
+		device_sensitivity(p->lives, &p->lives->life[d->life], d->cycle).value;
+	const Trac__Sensitivity listed = find_listed_sensitivity(p, d);
+	d->sensitivity = listed > own ? listed : own;
 	d->has_disk = media->count ? media->is_incomplete
 				   : !media->none_at && device_has_medium(type);
 	for (const struct medium_fact *m = media->item; m < media->item + media->count; m++) {
 		const struct donor_disk disk = describe_disk(m);
 		d->trouble |= find_disk_troubles(m, &disk);
-		if (!p->choice.for_next && medium_is_short(m, d->sensitivity))
+		if (!p->choice.for_next && listed > own && medium_is_short(m, listed))
 			d->trouble |= TROUBLE_LEVEL;
 		d->caveats |= find_disk_caveats(m, &disk, d->sensitivity);
 		d->has_disk |= !disk.is_back && !is_only_workshops_disk(p, m);
@@ -150,6 +148,8 @@ static unsigned find_alarm_trouble(const struct alarm *a, const struct media_fac
 		return 0;
 	if (a->doubted)
 		return TROUBLE_DOUBT;
+	if (a->is_weak && !a->healed)
+		return TROUBLE_LEVEL;
 	return has_unknown_disks ? TROUBLE_UNKNOWN : TROUBLE_LEFT;
 }
 
@@ -183,7 +183,7 @@ static void find_troubles(const struct donation *p, struct donor_device *d)
 	const unsigned alarms = find_alarm_troubles(p, d, &media);
 	/* A device that was refused and sent back returned as it came, unless it had left
 	 * before. */
-	if (cycle_is_sent_back(j.life, d->cycle) && !(alarms & (TROUBLE_LEFT | TROUBLE_UNKNOWN)))
+	if (cycle_is_sent_back(j.life, d->cycle) && !(alarms & ~(unsigned)TROUBLE_DOUBT))
 		return;
 	judge_disks(p, &media, d);
 	d->trouble |= alarms;

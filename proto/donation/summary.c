@@ -55,7 +55,7 @@ static enum donor_fate find_fate(const struct donation *p, const struct donor_de
 	/* A device in after-sales still belongs to its user. */
 	if (d->state == STATE_DISTRIBUTED || (d->cycle + 1 == l->cycle_count && l->in_repair))
 		return l->cycle[d->cycle].distributed ? DONOR_WITH_USER : DONOR_WITH_ORGANISATION;
-	if (d->cycle + 1 == l->cycle_count && life_is_ready(p->lives, p->parts, l))
+	if (d->cycle + 1 == l->cycle_count && life_is_ready(l))
 		return DONOR_READY;
 	return of_state[d->state] ? of_state[d->state] : DONOR_IN_WORK;
 }

@@ -201,6 +201,7 @@ static const struct {
 	[DATA_DESTROYED] = { "destroyed", "destroyed", "détruit" },
 	[DATA_DOUBTED] = { "doubtful", "ERASURE IN DOUBT", "EFFACEMENT DOUTEUX" },
 	[DATA_FAILED] = { "failed", "erasure failed", "échec de l'effacement" },
+	[DATA_WEAK] = { "below_level", "WIPE TOO WEAK", "EFFACEMENT INSUFFISANT" },
 };
 
 const char *data_state_name(enum data_state s)
@@ -217,7 +218,7 @@ const char *data_state_label(enum data_state s, bool fr)
 
 bool data_is_left(enum data_state d)
 {
-	return d == DATA_TO_ERASE || d == DATA_FAILED;
+	return d == DATA_TO_ERASE || d == DATA_FAILED || d == DATA_WEAK;
 }
 
 bool data_is_gone(enum data_state d)
@@ -229,7 +230,7 @@ enum data_state data_worse(enum data_state a, enum data_state b)
 {
 	static const int rank[] = {
 		[DATA_NO_MEDIUM] = 0, [DATA_DESTROYED] = 1, [DATA_ERASED] = 2, [DATA_DOUBTED] = 3,
-		[DATA_UNKNOWN] = 4,   [DATA_TO_ERASE] = 5,  [DATA_FAILED] = 6,
+		[DATA_UNKNOWN] = 4,   [DATA_WEAK] = 5,      [DATA_TO_ERASE] = 6, [DATA_FAILED] = 7,
 	};
 	return rank[b] > rank[a] ? b : a;
 }

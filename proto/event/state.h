@@ -44,7 +44,9 @@ enum data_state {
 	DATA_DESTROYED,
 	DATA_DOUBTED, /* only for a device: erased, but an erasure is in doubt */
 	DATA_FAILED,
+	DATA_WEAK, /* wiped, but less thoroughly than the data require */
 };
+#define DATA_STATES (DATA_WEAK + 1)
 
 const char *data_state_name(enum data_state s);
 const char *data_state_label(enum data_state s, bool fr);

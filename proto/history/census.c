@@ -38,13 +38,13 @@ void census_add(struct census *l, struct shelf *s, uint32_t life, struct life_li
 	}
 }
 
-static void link_to_device(struct census *l, const struct shelf *s, uint32_t at)
+static void link_to_device(struct census *l, struct shelf *s, uint32_t at)
 {
 	struct record *r = &l->record[at];
 	struct account *a = &l->account[r->life];
 	const struct life *device = &s->lives->life[r->life];
 	if (a->last_record == NO_RECORD)
-		a->stay.is_phone = is_phone(device);
+		a->stay.is_phone = s->rack[r->life].is_phone = is_phone(device);
 	else
 		l->record[a->last_record].next_of_device = at;
 	a->last_record = at;
@@ -218,15 +218,18 @@ static void add_record(struct census *l, struct shelf *s, struct record *r)
 static bool is_stay_over(const struct life_line *from, const struct life_line *to, bool *has_left)
 {
 	const bool had_left = *has_left;
+	bool is_shipped = false;
 	for (const struct life_line *line = from + 1; line < to; line++) {
 		const Trac__Event *e = line->input->event;
 		const enum movement movement = kind_movement(kind_by_tag(e->body_case));
-		if (!line_counts(line) || e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT)
+		if (!line_counts(line))
 			continue;
-		if (e->body_case == TRAC__EVENT__BODY_RETURNED
-		    && e->returned->reason == TRAC__RETURN_REASON__DELIVERY_ERROR)
+		if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT) {
+			is_shipped = true;
 			continue;
+		}
 		if ((movement == MOVEMENT_ARRIVAL && *has_left)
+		    || (is_shipped && line_is_from_donor(line))
 		    || (movement == MOVEMENT_DEPARTURE && had_left)
 		    || e->body_case == TRAC__EVENT__BODY_RETURNED)
 			return true;

@@ -100,15 +100,26 @@ static uint32_t find_item(struct part_work *w, const struct record *r, uint32_t 
 	return *item;
 }
 
+/* The removal of a disk may be recorded after its fitting in another device, as in an exchange. */
+static bool is_late_removal(const struct shelf *s, const struct record *r, uint32_t item)
+{
+	return r->fact.kind == FACT_TAKEN && is_in_other_device(s, item, r->life)
+	       && s->item[item].entry.is_fitted && !event_returns_disk(r->fact.event);
+}
+
 static void apply_to_entry(struct part_work *w, const struct record *r, uint32_t entry)
 {
 	struct shelf *s = &w->shelf;
 	uint32_t item = find_item(w, r, entry);
-	struct census_entry e = item == NO_ITEM ? open_entry(w, r->life, entry)
-						: s->item[item].entry;
+	const bool is_new = item == NO_ITEM;
+	struct census_entry e = is_new ? open_entry(w, r->life, entry) : s->item[item].entry;
 	if (item != NO_ITEM && s->item[item].obsolete && fact_is_good_news(&r->fact)
 	    && r->fact.kind != FACT_ERASED)
 		return;
+	if (is_late_removal(s, r, item)) {
+		passage_note_moved(w, r->life);
+		return;
+	}
 	const bool was_removed = implies_removal(s, r, &e);
 	if (item == NO_ITEM && (r->number == NO_ITEM || was_removed))
 		item = shelf_add_unnamed(s);
@@ -127,6 +138,8 @@ static void apply_to_entry(struct part_work *w, const struct record *r, uint32_t
 	item = parts_follow(w, life, &r->fact, r->line, r->number, item);
 	if (item == NO_ITEM)
 		return;
+	if (is_new && (e.is_original || !w->census.account[r->life].stay.at[entry].traits.is_spare))
+		parts_require(w, item, r->life);
 	alarm_heal(w, item, r->life, &r->fact);
 	w->census.account[r->life].item[entry] = item;
 	struct item *i = &s->item[item];
@@ -395,6 +408,7 @@ static struct disk_entry describe_entry(const struct item *i)
 		.capacity_bytes = i->looks.size,
 		.data = disk_data(i->state, i->by),
 		.by = i->by,
+		.sensitivity = i->sensitivity,
 		.opened = e->opened,
 		.position = e->position,
 		.is_original = e->is_original,
@@ -429,6 +443,7 @@ static void list_moved_on(struct part_work *w, uint32_t life)
 		d.serial = i->said;
 		d.is_wwn = i->ident.kind == TRAC__IDENTIFIER_KIND__WWN;
 		d.data = disk_data(i->state, i->by);
+		d.was_original = a->stay.at[entry].is_original && i->entry.is_fitted;
 		l->disk[l->disk_count + l->moved_on_count++] = d;
 	}
 }
@@ -445,7 +460,8 @@ void parts_list_entries(struct part_work *w, uint32_t life)
 	l->disk_missing = rack->missing || is_emptied;
 	if (shelf_has_unseen_disk(s, life) && !is_emptied
 	    && (rack->count > 0 || device_has_medium(l->type))) {
-		const struct item unseen = { .entry = shelf_arrival_entry(s, life) };
+		const struct item unseen = { .entry = shelf_arrival_entry(s, life),
+					     .sensitivity = rack->sensitivity };
 		l->disk[l->disk_count++] = describe_entry(&unseen);
 	}
 	for (uint32_t at = rack->taken; at != NO_ITEM; at = s->item[at].next)

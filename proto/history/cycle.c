@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/event/keys.h"
 #include "proto/event/law.h"
 
 static bool is_arrived(enum life_state s)
@@ -38,6 +39,17 @@ static void open_cycle(struct fold *f)
 		.counted_at = -1, .passage = NO_PASSAGE,
 	};
 	f->closed = f->is_cancelled = false;
+	f->gift = NULL;
+	f->weak_declaration = NULL;
+	struct rack *rack = &f->parts->shelf.rack[f->number];
+	rack->is_donated = true;
+	if (!f->draft)
+		return;
+	const Trac__Sensitivity own =
+		device_sensitivity(f->draft, &f->draft->life[f->number], l->cycle_count - 1).value;
+	/* A disk that no event has described still has the data of the previous donor. */
+	if (own > rack->sensitivity || !shelf_has_unseen_disk(&f->parts->shelf, f->number))
+		rack->sensitivity = own;
 }
 
 static void end_cycle(struct fold *f, int at, enum life_state fate)
@@ -57,6 +69,15 @@ static void collect(struct fold *f, int at)
 	f->now->collected_at = at;
 }
 
+/* True if another donor brings a device whose departure nobody has recorded. */
+static bool is_from_other_donor(const struct fold *f, const Trac__Event *e)
+{
+	return f->gift && !f->is_collected && event_donor(e)
+	       && event_day(e) > event_day(f->gift->event)
+	       && !is_same_donor(event_donor(e), event_donor(f->gift->event))
+	       && !is_same_donor(event_donor(f->gift->event), event_donor(e));
+}
+
 /* Begins another cycle if this line requires it. This runs before the line is judged. */
 static void begin_cycle(struct fold *f, const struct entry *e)
 {
@@ -65,12 +86,14 @@ static void begin_cycle(struct fold *f, const struct entry *e)
 		open_cycle(f);
 		return;
 	}
-	/* A donor can give a device whose shipment is still open. An arrival at the addressee is a
-	 * reception, so it does not come from outside. */
+	if (!entry_is_from_outside(e))
+		return;
+	/* A donor can give a device whose shipment is still open. */
 	const bool was_shipped = l->state == STATE_IN_TRANSFER
-				 && event_day(e->input->event) > event_day(f->shipment->event);
-	const bool away = f->closed || l->state == STATE_DISTRIBUTED || was_shipped;
-	if (!away || !entry_is_from_outside(e))
+				 && (event_day(e->input->event) > event_day(f->shipment->event)
+				     || strcmp(e->input->author, f->shipment->author) != 0);
+	if (!f->closed && l->state != STATE_DISTRIBUTED && !was_shipped
+	    && !is_from_other_donor(f, e->input->event))
 		return;
 	open_cycle(f);
 	l->state = STATE_UNKNOWN;
@@ -147,8 +170,11 @@ static unsigned declare_refurbished(struct fold *f, int at)
 	if (data_are_left(f)) {
 		if (!f->now->refurbished)
 			lapse(f, LAPSE_DATA, at);
+		if (shelf_worst(&f->parts->shelf, f->number) == DATA_WEAK)
+			f->weak_declaration = &f->life->line[at];
 		return NOTE_OUT_OF_ORDER;
 	}
+	f->weak_declaration = NULL;
 	close_month(f, at);
 	lapse(f, LAPSE_NONE, -1);
 	f->now->refurbished = true;
@@ -159,6 +185,7 @@ static unsigned declare_refurbished(struct fold *f, int at)
 /* A device that fails a later test or audit is not refurbished any more. */
 static void take_back_refurbished(struct fold *f, int at)
 {
+	f->weak_declaration = NULL;
 	if (f->closed)
 		return;
 	close_month(f, at);
@@ -251,8 +278,15 @@ static unsigned apply_kind(struct fold *f, int at, const struct entry *e)
 	apply_type(f, event);
 	if (entry_is_from_outside(e))
 		collect(f, at);
+	if (entry_is_from_outside(e) && event_donor(event))
+		f->gift = e->input;
 	if (tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED)
 		return declare_refurbished(f, at);
+	/* A declaration after a wipe that was too weak counts once the wipe is made good. */
+	if (f->left)
+		f->weak_declaration = NULL;
+	if (f->weak_declaration && !data_are_left(f))
+		declare_refurbished(f, (int)(f->weak_declaration - f->life->line));
 	if (tag == TRAC__EVENT__BODY_OS_INSTALLED && data_are_left(f))
 		return NOTE_OUT_OF_ORDER;
 	if ((tag == TRAC__EVENT__BODY_TESTED && is_failed_test(event->tested))
@@ -349,7 +383,6 @@ static void fold_line(struct fold *f, unsigned at, const struct entry *e)
 {
 	struct life *l = f->life;
 	struct life_line *line = &l->line[at];
-	line->is_reception = e->is_reception;
 	if (f->now && state_step(e->kind)->custody == CUSTODY_TAKE)
 		line->data_before = (uint8_t)shelf_worst(&f->parts->shelf, f->number);
 	begin_cycle(f, e);
@@ -455,8 +488,8 @@ static int find_lives(struct work *w, unsigned entry_count, const struct groups 
 	return 0;
 }
 
-static int folds_begin(struct work *w, struct lives *l, const struct entry *entry,
-		       const struct groups *g)
+static int folds_begin(struct work *w, struct lives *l, const struct lives *draft,
+		       const struct entry *entry, const struct groups *g)
 {
 	size_t member = 0;
 	w->fold = calloc((size_t)l->count + 1, sizeof *w->fold);
@@ -465,7 +498,7 @@ static int folds_begin(struct work *w, struct lives *l, const struct entry *entr
 	for (uint32_t i = 0; i < l->count; i++) {
 		w->fold[i] = (struct fold){
 			.life = &l->life[i], .number = i, .parts = &w->parts, .entry = entry,
-			.member = g->member + member, .holder = "",
+			.member = g->member + member, .holder = "", .draft = draft,
 		};
 		member += l->life[i].line_count;
 		if (fold_begin(&w->fold[i]) < 0)
@@ -512,12 +545,12 @@ static void fold_entries(struct work *w, struct lives *l, const struct entry *en
 	}
 }
 
-int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count,
-		const struct groups *g, struct parts *parts)
+int cycles_fold(struct lives *l, const struct lives *draft, const struct entry *entry,
+		unsigned entry_count, const struct groups *g, struct parts *parts)
 {
 	struct work w = { .fold = NULL };
 	int rc = -1;
-	if (find_lives(&w, entry_count, g) < 0 || folds_begin(&w, l, entry, g) < 0)
+	if (find_lives(&w, entry_count, g) < 0 || folds_begin(&w, l, draft, entry, g) < 0)
 		goto out;
 	fill_census(&w, l, entry, entry_count);
 	fold_entries(&w, l, entry, entry_count);

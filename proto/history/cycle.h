@@ -11,8 +11,10 @@ struct fold {
 	const struct entry *entry;    /* all entries */
 	const struct group_member *member;  /* the entry of each line */
 	struct part_work *parts;      /* shared by all lives */
+	const struct lives *draft;    /* see cycles_fold() */
 	struct cycle *now;            /* current cycle; NULL before the first event that counts */
 	bool closed;                  /* the current cycle has ended */
+	const struct life_line *weak_declaration; /* it awaits a stronger wipe; may be NULL */
 	bool identified;              /* life->type comes from an identification */
 	const char *holder;           /* "": unknown */
 	enum life_state before_end;   /* the state before the last final one */
@@ -23,6 +25,7 @@ struct fold {
 	/* of movement.c */
 	const struct life_input *left;   /* its last departure; NULL: it is in a workshop */
 	bool has_arrived;             /* an arrival is recorded */
+	const struct life_input *gift; /* the last arrival of this cycle that names a donor */
 	bool is_collected;            /* the last arrival is a collection, not yet received */
 	bool is_sighted;              /* it was seen again, and its return is not recorded */
 	bool has_user;                /* it belongs to the user who had it last */

@@ -8,6 +8,7 @@
 #include "proto/base/array.h"
 #include "proto/bundle/bundle.h"
 #include "proto/event/event.h"
+#include "proto/event/keys.h"
 #include "proto/history/keeper.h"
 #include "proto/history/passes.h"
 #include "proto/wire/unpack.h"
@@ -111,7 +112,34 @@ static int doubt_shared_reports(struct work *w)
 
 static int apply_events(struct work *w)
 {
-	return cycles_fold(&w->history->lives, w->entry, w->count, &w->groups, &w->history->parts);
+	struct history *h = w->history;
+	return cycles_fold(&h->lives, NULL, w->entry, w->count, &w->groups, &h->parts);
+}
+
+static bool has_sensitive_data(const struct work *w)
+{
+	for (const struct entry *e = w->entry; e < w->entry + w->count; e++) {
+		if (e->counted && event_sensitivity(e->input->event) > TRAC__SENSITIVITY__STANDARD)
+			return true;
+	}
+	return false;
+}
+
+/* Any event of a cycle may state its sensitivity, which is therefore known only afterwards. */
+static int apply_events_with_levels(struct work *w)
+{
+	struct history *h = w->history;
+	if (!has_sensitive_data(w))
+		return 0;
+	struct lives draft = h->lives;
+	h->lives = (struct lives){ .same = draft.same };
+	draft.same = NULL;
+	parts_clear(&h->parts);
+	const bool is_done =
+		create_lives(w) == 0 && doubt_shared_reports(w) >= 0
+		&& cycles_fold(&h->lives, &draft, w->entry, w->count, &w->groups, &h->parts) == 0;
+	lives_clear(&draft);
+	return is_done ? 0 : -1;
 }
 
 static int prefer_first_versions(struct work *w)
@@ -137,6 +165,7 @@ static const struct pass {
 	{ create_lives, false },             /* life.c: identifiers and lines */
 	{ doubt_shared_reports, false },     /* doubt_report.c */
 	{ apply_events, false },             /* cycle.c: states, cycles, disks, passages, alarms */
+	{ apply_events_with_levels, false }, /* the same again, with level.c */
 	{ prefer_first_versions, false },    /* life.c */
 };
 

@@ -118,6 +118,16 @@ struct join_reason {
 	const struct life_input *at; /* the first event that shows it, or NULL */
 };
 
+/* The levels of NIST SP 800-88, numbered as in law.tsv. */
+enum wipe { WIPE_NONE, WIPE_CLEAR, WIPE_PURGE, WIPE_DESTROYED };
+
+/* What the successful wipes of a disk have achieved since it was last used, or last failed. */
+struct wipes {
+	enum wipe level;
+	bool is_verified;
+	bool has_purge; /* It reaches that level once it is verified. */
+};
+
 enum disk_place {
 	DISK_INSIDE,
 	DISK_DISPLACED, /* A fitting may have taken it out. */
@@ -131,7 +141,9 @@ struct disk_entry {
 	Trac__MediumType type;
 	uint64_t capacity_bytes;
 	enum data_state data; /* of disk_data(); DATA_UNKNOWN if no event describes the disk */
-	const struct life_line *by; /* the cause of that state; NULL if new or unwiped */
+	const struct life_line *by;    /* the cause of that state; NULL if new or unwiped */
+	Trac__Sensitivity sensitivity; /* of the last data that it held */
+	bool was_original; /* It came with this device, and is now fitted in another one. */
 	enum disk_place place;
 	const struct life_input *moved_by; /* the cause of that place; NULL for DISK_INSIDE */
 	const struct life_input *opened;   /* the event by which others cite the entry, or NULL */
@@ -240,6 +252,7 @@ struct alarm {
 	const char *said;
 	bool unknown;     /* No event states which disks the device had. */
 	bool doubted;     /* The disk was erased, but the erasure is in doubt. */
+	bool is_weak;     /* The disk was wiped, but less thoroughly than its data require. */
 	bool after_sales; /* The device had come back for a repair. */
 	bool healed;      /* The disk was erased or destroyed later. */
 };
@@ -253,16 +266,18 @@ struct passage_disk {
 	uint32_t next;    /* the next disk of the passage, or NO_DISK */
 	const char *said; /* NULL if the disk has no identifier */
 	Trac__MediumType type;
-	enum data_state data;                 /* TO_ERASE, FAILED, ERASED or DESTROYED */
-	const struct life_line *by;           /* the cause of that state; NULL if new or TO_ERASE */
-	const struct life_line *outdated;     /* an erasure that an arrival has made void */
+	enum data_state data;             /* TO_ERASE, FAILED, WEAK, ERASED or DESTROYED */
+	const struct life_line *by;       /* the cause of that state; NULL if new or TO_ERASE */
+	const struct life_line *outdated; /* an erasure that an arrival has made void */
+	struct wipes wipes;
+	Trac__Sensitivity sensitivity;
 	bool is_fitted;                       /* The workshop has fitted it in this passage. */
 	bool used;                            /* The device came back with this disk. */
 	const struct life_input *seen, *gone; /* its first event, and its removal or NULL */
 	const struct life_input *left_at;     /* a change of owner with data on it, or NULL */
 	const struct life_input *handed_at;   /* a hand-over or loan with data on it, or NULL */
-	uint32_t next_follower, uses;         /* private to passage.c, like the next two */
-	bool is_following, is_released;
+	uint32_t next_follower, uses;         /* private to passage.c, like the next three */
+	bool is_following, is_released, is_given_up;
 };
 
 struct passage {
@@ -374,8 +389,39 @@ bool life_is_phone(const struct life *l);
 /* Return the first IMEI, and a serial number that another phone also has. Both may be NULL. */
 const struct ident *life_imei(const struct life *l);
 const struct ident *life_shared_serial(const struct life *l);
-/* Returns true if the erasure has destroyed the key of a phone's encrypted storage. */
+/* Returns true if the erasure has destroyed the key of this phone's encrypted storage. */
 bool phone_is_purged(const struct life *l, const Trac__DataErased *erasure);
+
+/* The cycle of a line. An announcement between two cycles belongs to the later one. */
+unsigned life_line_cycle(const struct life *l, unsigned line);
+/* Returns true if the donor that an event names is the wanted one. A wanted SIREN also matches the
+ * SIRET of each of the company's sites. NULL matches nothing. */
+bool is_same_donor(const char *named, const char *wanted);
+/* Returns true for an arrival from a donor, and for a report that a donor's device is missing. */
+bool line_is_from_donor(const struct life_line *line);
+/* Iterates over the announcements and collections of the whole lot in which the device arrived.
+ * `*cursor` starts at 0. Returns NULL at the end. */
+const struct life_input *device_next_lot_event(const struct lives *all, const struct life *l,
+					       unsigned cycle, unsigned *cursor);
+
+struct sensitivity {
+	Trac__Sensitivity value;     /* 0: not stated */
+	const struct life_input *at; /* the event that states it */
+};
+/* Returns the strictest sensitivity that an event of the cycle, or of its lot, states. */
+struct sensitivity device_sensitivity(const struct lives *all, const struct life *l,
+				      unsigned cycle);
+
+struct wipe_requirement {
+	enum wipe level;
+	bool needs_verification;
+	const char *source; /* the standard behind it, or NULL */
+};
+/* Returns what such data require on that day. A disk of unknown type may be flash memory. */
+struct wipe_requirement wipe_required(Trac__Sensitivity sensitivity, Trac__MediumType type,
+				      int day);
+/* The history applies this to each disk. One whose wipes are not enough is DATA_WEAK. */
+bool wipes_are_enough(struct wipes done, struct wipe_requirement required);
 
 const Trac__MadeAvailable *hand_over_body(const struct life *l, const struct hand_over *h);
 /* Returns the hand-over of that cycle after `h`, or the first if `h` is NULL. It skips delivery

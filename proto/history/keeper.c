@@ -10,6 +10,8 @@
 
 /* The most entries that are searched for a shipment that is dated too late. */
 #define LOOK_AHEAD_MAX 64
+/* An arrival from a refurbisher after more days is not taken for the one that a member has sent. */
+#define TRANSIT_DAYS_MAX 30
 #define NO_VERSION (-1)
 
 enum phase {
@@ -23,8 +25,7 @@ enum phase {
 struct version {
 	const char *keeper; /* NULL if no member has had the device */
 	enum phase phase;
-	const struct life_input *shipment; /* in PHASE_SHIPPED */
-	bool is_fetched;                   /* the addressee has collected the shipment */
+	const struct life_input *shipment; /* in PHASE_SHIPPED and PHASE_WITH_INTERMEDIARY */
 	bool is_abandoned; /* The keeper is revoked, and has recorded nothing further. */
 };
 
@@ -172,18 +173,19 @@ static enum phase next_phase(const struct version *v, const struct entry *e)
 	return is_late_work ? v->phase : PHASE_KEPT;
 }
 
-/* Returns true if an arrival that is recorded as a donation comes from another member. */
+/* Returns true if an arrival from a refurbisher comes from the keeper. A member that a shipment
+ * names can answer it, so its arrival from a donor is a new donation. */
 static bool is_reception(const struct version *v, const struct entry *e)
 {
-	if (!entry_is_from_outside(e))
+	const Trac__Event *event = e->input->event;
+	if (!entry_is_from_outside(e) || !event_is_from_workshop(event) || is_own(v, e))
 		return false;
-	if (is_own(v, e))
-		return v->is_fetched;
 	if (v->phase == PHASE_SHIPPED && is_shipped_by_name(v->shipment, e->input->author))
-		return true;
-	return event_is_from_workshop(e->input->event)
-	       && (v->phase == PHASE_SHIPPED || v->phase == PHASE_WITH_INTERMEDIARY
-		   || (v->phase == PHASE_KEPT && v->is_abandoned));
+		return false;
+	if (v->phase == PHASE_SHIPPED || v->phase == PHASE_WITH_INTERMEDIARY)
+		return event->time_ms - v->shipment->event->time_ms
+		       <= TRANSIT_DAYS_MAX * INT64_C(86400000);
+	return v->phase == PHASE_KEPT && v->is_abandoned;
 }
 
 /* Returns true if no later entry of the same author counts only from a keeper. */
@@ -218,9 +220,8 @@ static struct ruling step(struct walk *w, const struct entry *e)
 		return r;
 	r.is_by_keeper = true;
 	v->phase = next_phase(v, e);
-	v->is_fetched = r.is_reception && v->phase == PHASE_COLLECTED;
 	v->keeper = e->input->author;
-	if (entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_SENT)
+	if (entry_tag(e) == TRAC__EVENT__BODY_TRANSFER_SENT || entry_is_departure(e))
 		v->shipment = e->input;
 	return r;
 }

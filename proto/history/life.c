@@ -27,6 +27,7 @@ static int copy_lines(struct source *s, struct life *l)
 		s->is_placed[member[i].entry] = true;
 		l->line[i].input = e->input;
 		l->line[i].notes = e->notes;
+		l->line[i].is_reception = e->counted && e->is_reception;
 	}
 	return 0;
 }

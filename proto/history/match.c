@@ -297,6 +297,17 @@ static bool is_bare_wipe(const struct pass *p, uint32_t at)
 	       && !p->group[at].has_own_disk;
 }
 
+/* Returns true for an inventory that states only that there is one disk. */
+static bool is_only_counted(const struct pass *p, uint32_t at)
+{
+	const struct mention *m = &p->stay->at[at];
+	const struct looks *l = &p->disk[at].traits.looks;
+	const bool is_alone = m[-1].input != m->input
+			      && (at + 1 == p->stay->count || m[1].input != m->input);
+	return is_alone && mention_states(m, FACT_SEEN) && !p->disk[at].is_identified
+	       && (!l->type || l->type == TRAC__MEDIUM_TYPE__MEDIUM_OTHER) && !l->size && !l->model;
+}
+
 /* Returns the disk of a group's first record, or NO_MENTION. */
 static uint32_t match_group(struct pass *p, uint32_t at)
 {
@@ -319,6 +330,9 @@ static uint32_t match_group(struct pass *p, uint32_t at)
 	}
 	if (is_removal)
 		return match_removal(p, at, &possible);
+	/* The disk of the arrival is still open, and accounts for the counted disk. */
+	if (is_arrival_unseen(p) && !p->is_after_move && is_only_counted(p, at))
+		return NO_MENTION;
 	if (is_only_disk(p, at, &possible) && may_join(p, at, &p->disk[possible.first])) {
 		p->has_further_disk |= possible.count > 1;
 		return disk_groups_join(p->disk, possible.first, at);

@@ -322,6 +322,7 @@ static void take_state(struct item *i, const struct item *from)
 	i->since = from->since;
 	i->changed = from->changed;
 	i->uses = from->uses;
+	i->wipes = from->wipes;
 	i->foreign = from->foreign;
 	i->unstated = from->unstated;
 }
@@ -345,6 +346,7 @@ void shelf_adopt(struct shelf *s, uint32_t at, uint32_t unnamed)
 	const uint32_t home = s->item[unnamed].home, taken_from = s->item[unnamed].taken_from;
 	if (has_later_news(&s->item[unnamed], i))
 		take_state(i, &s->item[unnamed]);
+	shelf_require(s, at, s->item[unnamed].sensitivity);
 	leave_home(s, unnamed);
 	if (home != IN_STOCK)
 		s->rack[home].none = s->rack[home].count == 0;
@@ -371,6 +373,7 @@ uint32_t shelf_copy(struct shelf *s, uint32_t at, uint32_t life)
 	i->number = from->number;
 	i->size = from->size;
 	i->type = from->type;
+	i->sensitivity = from->sensitivity;
 	i->copy = from->copy;
 	from->copy = copy;
 	if (life != IN_STOCK || from->state == DATA_FAILED) {
@@ -395,6 +398,41 @@ static void set_state(struct item *i, enum data_state state, const struct life_l
 	i->outdated = i->retry = NULL;
 	i->obsolete &= state == DATA_DESTROYED;
 	i->unstated = false;
+	i->wipes = (struct wipes){ .level = state == DATA_DESTROYED ? WIPE_DESTROYED : WIPE_NONE };
+}
+
+static bool is_wiped(const struct item *i)
+{
+	return i->state == DATA_ERASED || i->state == DATA_WEAK;
+}
+
+/* Every successful wipe is enough for standard data. */
+static void judge_level(struct item *i)
+{
+	if (i->sensitivity <= TRAC__SENSITIVITY__STANDARD || !is_wiped(i) || !i->by)
+		return;
+	const int day = event_day(i->by->input->event);
+	const bool is_enough = wipes_are_enough(i->wipes,
+						wipe_required(i->sensitivity, i->type, day));
+	i->state = is_enough ? DATA_ERASED : DATA_WEAK;
+}
+
+void shelf_require(struct shelf *s, uint32_t at, Trac__Sensitivity sensitivity)
+{
+	struct item *i = &s->item[at];
+	if (sensitivity > i->sensitivity)
+		i->sensitivity = sensitivity;
+	judge_level(i);
+}
+
+static void add_wipe(struct item *i, const struct life_line *line, const struct life *phone)
+{
+	const bool adds_up = is_wiped(i) && i->by && !i->by->doubts;
+	const struct wipes earlier = i->wipes;
+	set_state(i, DATA_ERASED, line);
+	if (adds_up)
+		i->wipes = earlier;
+	wipes_add(&i->wipes, line->input->event->data_erased, phone);
 }
 
 void shelf_fail(struct shelf *s, uint32_t at, const struct life_line *line)
@@ -408,8 +446,10 @@ static void void_erasure(struct item *i)
 	const struct life_line *erasure = i->by;
 	i->uses++;
 	i->unstated = false;
-	if (i->state != DATA_ERASED)
+	if (!is_wiped(i))
 		return;
+	if (item_is_clean(i))
+		i->sensitivity = 0;
 	set_state(i, DATA_TO_ERASE, NULL);
 	i->outdated = erasure;
 }
@@ -418,7 +458,7 @@ static void void_erasure(struct item *i)
  * because it is often recorded without a time, or after the work of that day. */
 static bool is_older_than_arrival(const struct item *i, const struct rack *r)
 {
-	if (i->state != DATA_ERASED || !r->arrival)
+	if (!is_wiped(i) || !r->arrival)
 		return false;
 	if (r->used)
 		return order_compare(i->since, r->arrival) < 0;
@@ -460,7 +500,10 @@ void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, b
 		}
 		i->obsolete |= used && i->state == DATA_DESTROYED;
 		i->foreign &= !used;
+		if (r->is_donated && (used || !i->entry.is_fitted || !item_is_clean(i)))
+			shelf_require(s, k, r->sensitivity);
 	}
+	r->is_donated = false;
 }
 
 /* Applies what the place of a medium implies, when a fact shows it in a device. */
@@ -533,12 +576,13 @@ static bool is_erased_on_arrival(const struct item *i, const Trac__Event *arriva
 	       && event_day(i->since->event) == event_day(arrival);
 }
 
-static void apply_to_medium(struct item *i, const struct fact *f, const struct life_line *line)
+static void apply_to_medium(struct item *i, const struct fact *f, const struct life_line *line,
+			    const struct life *phone)
 {
 	if (f->kind == FACT_ERASED && ties_with_failure(i, line->input)) {
 		i->retry = line;
 	} else if (f->kind == FACT_ERASED) {
-		set_state(i, DATA_ERASED, line);
+		add_wipe(i, line, phone);
 	} else if (f->kind == FACT_FAILED || (line->doubts & DOUBT_DEGAUSSED_FLASH)) {
 		set_state(i, DATA_FAILED, line);
 	} else if (f->kind == FACT_DESTROYED) {
@@ -589,7 +633,8 @@ void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t 
 		learn_type(i, f->medium);
 		if (r && f->kind == FACT_SEEN)
 			r->missing = r->emptied = false;
-		apply_to_medium(i, f, line);
+		apply_to_medium(i, f, line, r && r->is_phone ? &s->lives->life[life] : NULL);
+		judge_level(i);
 	}
 	i->known = true;
 }

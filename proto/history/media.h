@@ -22,8 +22,8 @@
 #include "proto/history/looks.h"
 #include "proto/history/passes.h"
 
-/* Largest number of disks in a device. Further ones count together as one that must be erased. */
-#define MEDIA_MAX 64
+/* Further disks of a device count together as one that must be erased. */
+#define MEDIA_MAX DEVICE_DISKS_MAX
 
 /* Largest number of parts in one set of events. The largest lot that can be looked up has 5,000
  * devices with a few parts each. Any further part counts as a disk in its device that must be
@@ -67,6 +67,8 @@ struct item {
 	const struct life_line *outdated; /* an erasure that an arrival has made void */
 	const struct life_line *retry;    /* of a failure: see struct wipe_failure */
 	const struct life_input *since;   /* the event that made it clean */
+	struct wipes wipes;
+	Trac__Sensitivity sensitivity; /* of the last data that it held */
 	unsigned uses;             /* how often it may have received new data */
 	bool foreign;              /* it was put into its device after the device arrived */
 	bool unstated;             /* it was installed, and nobody stated whether it is new */
@@ -89,6 +91,9 @@ struct rack {
 	enum data_state former; /* of a removed disk that was closed under this device's name */
 	unsigned unsure_disks;  /* The device may contain that many disks fewer than are listed. */
 	unsigned free_bays;     /* removals that no fitting has followed */
+	Trac__Sensitivity sensitivity; /* of the data of its present donor */
+	bool is_donated;        /* Its next arrival brings those data. */
+	bool is_phone;
 	bool has_returned;      /* Any arrival was a return from use. */
 	bool used;              /* that arrival was a return from use */
 	bool none;              /* recorded as having none */
@@ -139,6 +144,8 @@ void shelf_apply(struct shelf *s, uint32_t life, const struct fact *f, uint32_t 
 uint32_t shelf_copy(struct shelf *s, uint32_t at, uint32_t life);
 /* Applies a failure to a medium without moving it. */
 void shelf_fail(struct shelf *s, uint32_t at, const struct life_line *line);
+/* Records that a medium has held data of this sensitivity. */
+void shelf_require(struct shelf *s, uint32_t at, Trac__Sensitivity sensitivity);
 /* Records an arrival, which makes earlier erasures void. used: it is a return from use. */
 void shelf_arrive(struct shelf *s, uint32_t life, const struct life_input *at, bool used);
 

@@ -111,7 +111,7 @@ void custody_release(struct fold *f, const struct entry *e)
 
 enum arrival {
 	ARRIVAL_NONE,
-	ARRIVAL_UNUSED,   /* it had left, but no user had it */
+	ARRIVAL_UNUSED,   /* nobody outside the network has had it since its last arrival */
 	ARRIVAL_SIGHTED,  /* an event shows it in a workshop, and no return is recorded */
 	ARRIVAL_RECORDED, /* it was collected, received from outside, or returned */
 };
@@ -141,46 +141,27 @@ static bool shows_device(const struct fold *f, const struct entry *e)
 	       || (state_step(e->kind)->custody == CUSTODY_HOLD && tag != TRAC__EVENT__BODY_LOST);
 }
 
-/* Returns true if a hand-over to a user still stands for this absence, such as a loan after a
- * delivery error has cancelled the sale that followed it. */
-static bool has_been_used(const struct fold *f)
-{
-	const struct life *l = f->life;
-	const uint32_t passage = f->parts->device[f->number].passage;
-	for (unsigned i = l->hand_over_count; i-- > 0 && l->hand_over[i].passage == passage;) {
-		const struct hand_over *h = &l->hand_over[i];
-		if (h->status == HAND_OVER_VALID
-		    && !event_goes_to_intermediary(l->line[h->line].input->event))
-			return true;
-	}
-	return false;
-}
-
 static enum arrival classify(const struct fold *f, const struct entry *e)
 {
-	/* Anybody may have used a device that was lost. */
-	const bool was_lost = f->left && f->left->event->body_case == TRAC__EVENT__BODY_LOST;
-	if (is_returned_for(e, TRAC__RETURN_REASON__DELIVERY_ERROR) && !was_lost
-	    && !has_been_used(f))
-		return f->left ? ARRIVAL_UNUSED : ARRIVAL_NONE;
 	/* The device has not left since it came for repair, so a wipe in between stays valid. */
 	if (is_returned_for(e, TRAC__RETURN_REASON__REPLACED) && e->input->event->returned->exchange
 	    && f->life->in_repair && !f->left)
 		return ARRIVAL_UNUSED;
 	if (is_recorded_arrival(e)) {
-		const bool completes = f->is_collected
+		const bool completes = f->is_collected && f->now->passage != NO_PASSAGE
 				       && entry_tag(e) == TRAC__EVENT__BODY_RECEIVED;
 		return completes ? ARRIVAL_NONE : ARRIVAL_RECORDED;
 	}
 	if (!f->left || !shows_device(f, e))
 		return ARRIVAL_NONE;
-	/* The intermediary is a member, and records its own work. */
-	if (event_goes_to_intermediary(f->left->event)
+	/* The intermediary is a member, which has received the device from its keeper. */
+	if (event_goes_to_intermediary(f->left->event) && entry_is_from_network(e)
 	    && strcmp(e->input->author, f->left->author) != 0)
 		return ARRIVAL_UNUSED;
 	/* Hand-overs have no time of day, so the work of the same day may sort after them. */
 	const bool is_later = event_day(e->input->event) > event_day(f->left->event);
-	return is_later ? ARRIVAL_SIGHTED : ARRIVAL_NONE;
+	return is_later || entry_tag(e) == TRAC__EVENT__BODY_MADE_AVAILABLE ? ARRIVAL_SIGHTED
+									    : ARRIVAL_NONE;
 }
 
 /* True if a later line confirms the return that this line implies: the return is recorded on the
@@ -217,10 +198,14 @@ void movement_arrive(struct fold *f, unsigned at, const struct entry *e)
 	struct device_track *device = &f->parts->device[f->number];
 	const enum arrival how = classify(f, e);
 	const bool is_return = entry_tag(e) == TRAC__EVENT__BODY_RETURNED && !f->is_sighted;
-	const bool is_back = how != ARRIVAL_NONE && (f->left || is_return);
 	const bool is_first = f->now->passage == NO_PASSAGE;
+	const bool is_donated_again = is_first && f->life->cycle_count > 1;
+	const bool is_back = how != ARRIVAL_NONE && (f->left || is_return || is_donated_again);
 	if (is_back)
 		hand_overs_close(f->life, at);
+	if (is_donated_again && how == ARRIVAL_RECORDED
+	    && (!f->left || f->left->event->body_case == TRAC__EVENT__BODY_TRANSFER_SENT))
+		passage_leave_unrecorded(f->parts, f->number, e->input);
 	if (is_back || is_first)
 		passage_end(f->parts, f->number, e->input);
 	if (how != ARRIVAL_NONE) {

@@ -231,6 +231,8 @@ void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const stru
 	r->missing = other->missing;
 	r->none = other->none;
 	r->unseen = other->unseen;
+	if (shelf_has_unseen_disk(&w->shelf, from) && other->sensitivity > r->sensitivity)
+		r->sensitivity = other->sensitivity;
 	for (uint32_t i = other->first; i != NO_ITEM; i = w->shelf.item[i].next) {
 		const uint32_t copy = shelf_copy(&w->shelf, i, life);
 		r->overflow |= copy == NO_ITEM;
@@ -248,6 +250,12 @@ void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const stru
 	/* A user may have written to the disks of a device that had left. */
 	if (other->away)
 		parts_arrive(w, life, at, true);
+}
+
+void parts_require(struct part_work *w, uint32_t item, uint32_t life)
+{
+	shelf_require(&w->shelf, item, w->shelf.rack[life].sensitivity);
+	copy_state(w, item);
 }
 
 void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *at, bool used)

@@ -29,6 +29,7 @@ static void raise_alarm(struct part_work *w, struct alarm alarm, uint32_t item)
 	uint32_t *chain = named ? &w->track[item].alarm : &w->device[alarm.device].alarm;
 	if (named) {
 		alarm.doubted = !data_is_left(w->shelf.item[item].state);
+		alarm.is_weak = w->shelf.item[item].state == DATA_WEAK;
 		alarm.medium = w->shelf.item[item].ident;
 		alarm.said = w->shelf.item[item].said;
 	}
@@ -74,7 +75,8 @@ void alarm_custody(struct part_work *w, uint32_t life, const struct life_line *l
 	};
 	/* it goes back to its user, or to another workshop for the repair */
 	const bool keeps_user = line->handed_back || (in_repair && alarm.kind == ALARM_MOVED);
-	bool unnamed = r->overflow, has_data = r->overflow;
+	bool unnamed = r->overflow;
+	enum data_state worst = r->overflow ? DATA_TO_ERASE : DATA_NO_MEDIUM;
 	if (!alarm.kind)
 		return;
 	for (uint32_t i = r->first; i != NO_ITEM; i = w->shelf.item[i].next) {
@@ -82,13 +84,15 @@ void alarm_custody(struct part_work *w, uint32_t life, const struct life_line *l
 		/* users may have their own files back, but not a disk of somebody else */
 		if (item_is_clean(item) || (keeps_user && !item->foreign))
 			continue;
-		if (item->ident.value[0] != '\0')
+		if (item->ident.value[0] != '\0') {
 			raise_alarm(w, alarm, i);
-		else
-			unnamed = true;
-		has_data |= item->ident.value[0] == '\0' && data_is_left(item->state);
+			continue;
+		}
+		unnamed = true;
+		worst = data_worse(worst, disk_data(item->state, item->by));
 	}
-	alarm.doubted = unnamed && !has_data;
+	alarm.doubted = worst == DATA_DOUBTED;
+	alarm.is_weak = worst == DATA_WEAK;
 	alarm.unknown = !unnamed && !keeps_user && !shelf_knows_media(&w->shelf, life);
 	if (unnamed || alarm.unknown)
 		raise_alarm(w, alarm, NO_ITEM);

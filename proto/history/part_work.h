@@ -69,6 +69,8 @@ void parts_apply_to_item(struct part_work *w, uint32_t life, const struct fact *
 			 struct life_line *line, uint32_t first, uint32_t item);
 /* Puts copies of the disks of the device `from` into the version that the claim `at` begins. */
 void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const struct life_input *at);
+/* Records that a disk may hold the data of the device's present donor. */
+void parts_require(struct part_work *w, uint32_t item, uint32_t life);
 /* Applies an arrival: see shelf_arrive(). */
 void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *at, bool used);
 /* Moves the result to out. Returns -1 if memory ran out at any time. */
@@ -106,6 +108,8 @@ void passage_end(struct part_work *w, uint32_t life, const struct life_input *at
 void passage_begin(struct part_work *w, uint32_t life, unsigned cycle, const struct life_input *at);
 /* Records a change of custody: the device leaves the workshops, or goes to another one. */
 void passage_leave(struct part_work *w, uint32_t life, const struct life_input *at);
+/* The same for a departure that only a new donation, the event `at`, reveals. */
+void passage_leave_unrecorded(struct part_work *w, uint32_t life, const struct life_input *at);
 /* Records a fact that the shelf has applied to a medium. from is its device before that. */
 void passage_note(struct part_work *w, uint32_t item, uint32_t from, uint32_t life,
 		  const struct fact *f, const struct life_input *at);
@@ -115,6 +119,8 @@ void passage_note_fitted(struct part_work *w, uint32_t item, uint32_t life,
 			 const struct life_input *at);
 /* Records that the device may contain a disk that is not listed. */
 void passage_note_missing(struct part_work *w, uint32_t life);
+/* Notes the removal of a disk that another device already has. */
+void passage_note_moved(struct part_work *w, uint32_t life);
 /* Returns true if any disk is recorded in the current passage of the device. */
 bool passage_has_disks(const struct part_work *w, uint32_t life);
 /* Records that the device has no medium. */

@@ -67,8 +67,11 @@ void passage_follow(struct part_work *w, uint32_t item)
 	uint32_t *link = &w->track[item].followers;
 	for (unsigned count = 0; *link != NO_DISK; count++) {
 		struct passage_disk *d = &w->disk[*link];
-		/* Once its data are gone, later use of the disk does not concern a passage. */
-		const bool is_done = d->is_released && !data_is_left(d->data) && d->uses != i->uses;
+		/* Once its data are gone, later use of the disk does not concern a passage. No
+		 * alarm recalls an unrecorded departure, so a later wipe must not hide it. */
+		const bool is_done = d->is_given_up
+				     || (d->is_released && !data_is_left(d->data)
+					 && d->uses != i->uses);
 		if (!is_done && count >= FOLLOWERS_MAX) {
 			d->data = DATA_TO_ERASE;
 			d->by = NULL;
@@ -83,6 +86,8 @@ void passage_follow(struct part_work *w, uint32_t item)
 		d->data = i->state;
 		d->by = i->by;
 		d->outdated = i->outdated;
+		d->wipes = i->wipes;
+		d->sensitivity = i->sensitivity;
 		d->uses = i->uses;
 		link = &d->next_follower;
 	}
@@ -125,6 +130,15 @@ static void update_known(struct part_work *w, uint32_t life)
 void passage_note_missing(struct part_work *w, uint32_t life)
 {
 	w->shelf.rack[life].missing = true;
+	update_known(w, life);
+}
+
+void passage_note_moved(struct part_work *w, uint32_t life)
+{
+	struct rack *r = &w->shelf.rack[life];
+	r->missing = false;
+	r->none |= r->count == 0;
+	r->free_bays++;
 	update_known(w, life);
 }
 
@@ -209,6 +223,17 @@ void passage_leave(struct part_work *w, uint32_t life, const struct life_input *
 		struct passage_disk *d = &w->disk[i];
 		if (!d->gone && data_is_left(d->data))
 			note_exposure(d, left_at, handed_at);
+	}
+}
+
+void passage_leave_unrecorded(struct part_work *w, uint32_t life, const struct life_input *at)
+{
+	const struct passage *p = current(w, life);
+	for (uint32_t i = p ? p->first_disk : NO_DISK; i != NO_DISK; i = w->disk[i].next) {
+		struct passage_disk *d = &w->disk[i];
+		d->is_given_up = !d->gone && data_is_left(d->data);
+		if (d->is_given_up)
+			note_exposure(d, at, NULL);
 	}
 }
 

@@ -105,9 +105,15 @@ int lives_doubt(struct lives *l);
 /* --- cycle.c --- */
 
 /* Applies the entries in order, to all lives together, because a disk may move between devices.
- * This sets the states, cycles and hand-overs of the lives, and the parts with their alarms. */
-int cycles_fold(struct lives *l, const struct entry *entry, unsigned entry_count,
-		const struct groups *g, struct parts *parts);
+ * This sets the states, cycles and hand-overs of the lives, and the parts with their alarms.
+ * `draft` is an earlier result, with the sensitivity of each cycle, or NULL for standard data. */
+int cycles_fold(struct lives *l, const struct lives *draft, const struct entry *entry,
+		unsigned entry_count, const struct groups *g, struct parts *parts);
+
+/* --- level.c --- */
+
+/* Adds a successful wipe. `phone` is the disk's device if that is a phone, and otherwise NULL. */
+void wipes_add(struct wipes *done, const Trac__DataErased *wipe, const struct life *phone);
 
 /* --- part.c and phone.c --- */
 

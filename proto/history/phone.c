@@ -75,8 +75,6 @@ static bool is_made_by_apple(const struct life *l)
 
 bool phone_is_purged(const struct life *l, const Trac__DataErased *erasure)
 {
-	if (!life_is_phone(l))
-		return false;
 	if (erasure->technique == TRAC__ERASURE_TECHNIQUE__CRYPTO_ERASE)
 		return erasure->level == TRAC__ERASURE_LEVEL__PURGE;
 	return erasure->technique == TRAC__ERASURE_TECHNIQUE__FACTORY_RESET && is_made_by_apple(l);

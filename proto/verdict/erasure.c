@@ -1,6 +1,6 @@
 /*
  * The disks of a cycle, and the rules about their erasure. The history has decided what became of
- * the data on each disk, and device.h decides which level the donor requires.
+ * the data on each disk.
  */
 #include <stdio.h>
 
@@ -74,10 +74,10 @@ static struct medium_fact describe(const struct life *l, const struct passage_di
 		m.destination = gone->medium_removed->destination;
 	if (by && medium_data(&m) == DATA_FAILED) {
 		m.failed_at = d->by->input;
-	} else if (by && d->data != DATA_FAILED) {
+	} else if (by && medium_data(&m) != DATA_NO_MEDIUM) {
 		m.wiped_at = d->by->input;
 		m.doubts = d->by->doubts;
-		m.wipe = disk_wipe_level(l, d);
+		m.wipe = d->wipes.level;
 		m.verified = !event_is_unverified(by);
 	}
 	return m;
@@ -115,7 +115,7 @@ static void add_disks(const struct judged *j, const struct passage *p, bool is_e
 			out->item[i].left_at = left_at;
 		if (i < out->count || (is_earlier && !d->gone && !left_at))
 			continue;
-		if (out->count == JUDGED_MEDIA_MAX)
+		if (out->count == DEVICE_DISKS_MAX)
 			out->overflow = true;
 		else
 			out->item[out->count++] = describe(j->life, d, left_at);
@@ -171,6 +171,10 @@ static bool has_left_clean(const struct parts *parts, const struct passage *last
 		if (!data_is_gone(medium_data(m))
 		    && (!m->gone || m->left_at || is_in_later_passage(parts, last, m->disk)))
 			return false;
+		/* The departure was not recorded, and the wipe has followed the return. */
+		if (!m->gone && !m->left_at && m->wiped_at
+		    && order_compare(m->wiped_at, first->until) > 0)
+			return false;
 	}
 	return !first->is_incomplete;
 }
@@ -207,9 +211,16 @@ enum data_state donor_data(const struct parts *p, const struct life *l, unsigned
 
 /* --- the level that the donor requires --- */
 
+static struct wipe_requirement find_requirement(const struct medium_fact *m, Trac__Sensitivity s,
+						Trac__MediumType type)
+{
+	return wipe_required(s, type, event_day((m->wiped_at ? m->wiped_at : m->seen)->event));
+}
+
 bool medium_is_short(const struct medium_fact *m, Trac__Sensitivity s)
 {
-	return disk_erasure(m->life, m->disk, s).is_below_level;
+	return m->wiped_at && m->wipe != WIPE_DESTROYED
+	       && !wipes_are_enough(m->disk->wipes, find_requirement(m, s, m->type));
 }
 
 static void say_medium(struct verdict *v, enum truth t, const struct medium_fact *m, const char *en,
@@ -220,14 +231,22 @@ static void say_medium(struct verdict *v, enum truth t, const struct medium_fact
 	verdict_reason(v, true, fr, medium_title(m, true));
 }
 
-static void say_short(struct verdict *v, const struct medium_fact *m, const struct disk_erasure *e)
+void medium_say_weak(struct verdict *v, const struct medium_fact *m, Trac__Sensitivity s)
 {
+	const enum wipe required = find_requirement(m, s, m->type).level;
+	const bool may_be_hard_disk = !medium_is_flash(m->type) && !life_is_phone(m->life);
 	const char *en = "was wiped without the required verification";
 	const char *fr = "a été effacé sans la vérification exigée";
-	if (e->required == WIPE_DESTROYED) {
+	if (required == WIPE_DESTROYED) {
 		en = "was wiped, but must be destroyed";
 		fr = "a été effacé, mais doit être détruit";
-	} else if (e->achieved < e->required) {
+	} else if (may_be_hard_disk
+		   && wipes_are_enough(m->disk->wipes,
+				       find_requirement(m, s, TRAC__MEDIUM_TYPE__HDD))) {
+		en = "is not recorded as a hard disk, and flash memory requires a purge";
+		fr = "n'est pas enregistré comme disque dur, et la mémoire flash demande un "
+		     "effacement approfondi";
+	} else if (m->wipe < required) {
 		en = "had only a basic wipe, but a purge is required";
 		fr = "n'a reçu qu'un effacement simple, au lieu d'un effacement approfondi";
 	}
@@ -238,18 +257,19 @@ static void say_short(struct verdict *v, const struct medium_fact *m, const stru
 		       m->said ? m->said : "", fr);
 }
 
-static void judge_medium(const struct medium_fact *m, Trac__Sensitivity s, struct verdict *v)
+/* is_listed: the donor has announced the device under another number, which its history lacks. */
+static void judge_medium(const struct medium_fact *m, Trac__Sensitivity s, bool is_listed,
+			 struct verdict *v)
 {
-	/* A disk of unknown type may be flash memory. */
-	struct passage_disk worst = *m->disk;
-	if (worst.type != TRAC__MEDIUM_TYPE__HDD)
-		worst.type = TRAC__MEDIUM_TYPE__FLASH;
-	const struct disk_erasure strict = disk_erasure(m->life, &worst, s);
-	const struct disk_erasure mild = disk_erasure(m->life, m->disk, s);
+	const char *source = find_requirement(m, s, m->type).source;
 	verdict_cite(v, m->wiped_at ? m->wiped_at : m->seen);
-	if (strict.source)
-		v->source = strict.source;
-	if (m->left_at) {
+	if (source)
+		v->source = source;
+	if (medium_data(m) == DATA_WEAK) {
+		medium_say_weak(v, m, m->disk->sensitivity);
+	} else if (is_listed && medium_is_short(m, s)) {
+		medium_say_weak(v, m, s);
+	} else if (m->left_at) {
 		say_medium(v, FALSE_, m, "disk %s left without a recorded wipe",
 			   "le disque %s est parti sans effacement enregistré");
 		verdict_cite(v, m->left_at);
@@ -259,14 +279,6 @@ static void judge_medium(const struct medium_fact *m, Trac__Sensitivity s, struc
 		verdict_cite(v, m->failed_at);
 	} else if (data_is_left(medium_data(m))) {
 		medium_say_unwiped(v, m);
-	} else if (mild.is_below_level) {
-		say_short(v, m, &mild);
-	} else if (strict.is_below_level) {
-		say_medium(v, UNDETERMINED, m,
-			   "the type of disk %s is not recorded, and flash "
-			   "memory requires a purge",
-			   "le type du disque %s n'est pas dit : la mémoire flash "
-			   "demande une purge");
 	}
 }
 
@@ -280,12 +292,13 @@ static bool all_destroyed(const struct media_facts *f)
 	return !f->overflow;
 }
 
-static void judge_media(const struct media_facts *f, Trac__Sensitivity s, struct verdict *v)
+static void judge_media(const struct media_facts *f, Trac__Sensitivity s, bool is_listed,
+			struct verdict *v)
 {
 	v->truth = TRUE_;
 	for (unsigned i = 0; i < f->count; i++) {
 		struct verdict part = { .truth = TRUE_, .source = v->source };
-		judge_medium(&f->item[i], s, &part);
+		judge_medium(&f->item[i], s, is_listed, &part);
 		v->source = part.source;
 		verdict_and(v, &part);
 	}
@@ -343,7 +356,7 @@ void judge_donor_erasure(const struct judged *j, struct verdict *v)
 		media_say_unknown(v, j->life->type);
 		return;
 	}
-	judge_media(&f, o.sensitivity, v);
+	judge_media(&f, o.sensitivity, j->listed != NULL, v);
 	if (v->truth == TRUE_ && f.is_incomplete)
 		media_say_unknown(v, j->life->type);
 	else if (v->truth == TRUE_)
@@ -473,6 +486,8 @@ static enum lost_erasure cause_of(const struct judged *j, const struct medium_fa
 		return e->recorded_ms > good_ms || has_success_at(j, e->time_ms) ? LOST_FAILED
 										 : LOST_NOTHING;
 	}
+	if (medium_data(m) == DATA_WEAK)
+		return LOST_BELOW_LEVEL;
 	if (m->outdated) {
 		/* The wipe for an earlier donor never counted for a device that was given back. */
 		const struct life_line *wipe = life_line_of(j->life, m->outdated);

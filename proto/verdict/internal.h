@@ -35,6 +35,8 @@ void verdict_and(struct verdict *v, const struct verdict *part);
 const char *medium_title(const struct medium_fact *m, bool fr);
 /* Makes the verdict undetermined, because no erasure of this disk is recorded. */
 void medium_say_unwiped(struct verdict *v, const struct medium_fact *m);
+/* Makes the verdict false, because the wipes of this disk are not enough for its data. */
+void medium_say_weak(struct verdict *v, const struct medium_fact *m, Trac__Sensitivity s);
 /* Makes the verdict undetermined, because no event names the storage of the device. */
 void media_say_unknown(struct verdict *v, Trac__DeviceType type);
 void judge_donor_erasure(const struct judged *j, struct verdict *v);

@@ -416,6 +416,11 @@ static void judge_medium(const struct medium_fact *m, struct verdict *v)
 {
 	verdict_cite(v, m->wiped_at ? m->wiped_at : m->seen);
 	v->unverified = m->wiped_at && !m->verified;
+	if (medium_data(m) == DATA_WEAK) {
+		medium_say_weak(v, m, m->disk->sensitivity);
+		v->lacks = m->gone ? 0 : VERDICT_LACKS(TRAC__EVENT__BODY_DATA_ERASED);
+		return;
+	}
 	if (m->left_at || m->failed_at) {
 		const char *en = m->left_at ? "disk %s left without a recorded wipe"
 					    : "the last erasure of disk %s failed or was partial";

@@ -49,6 +49,7 @@ static const char *const label[] = {
 	[TOPIC_FULL] = "disk_full",
 	[TOPIC_SQL] = "sql_copy",
 	[TOPIC_SILENT] = "silent_workshops",
+	[TOPIC_CERTIFICATE] = "certificate",
 };
 _Static_assert(sizeof label / sizeof *label == TOPICS, "each topic needs a label");
 

@@ -49,6 +49,7 @@ enum topic {
 	TOPIC_FULL,           /* New events are refused for lack of space. */
 	TOPIC_SQL,            /* The copy in PostgreSQL is not up to date. */
 	TOPIC_SILENT,         /* A server has had no contact with some workshops for a month. */
+	TOPIC_CERTIFICATE,    /* Later events contradict a certificate of this node. */
 	TOPICS,
 };
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "proto/device/device.h"
+#include "proto/donation/donation.h"
 #include "proto/verdict/verdict.h"
 
 /* What is known about an input of the history. */
@@ -150,6 +151,46 @@ static struct position own_position(const void *ctx, const struct life_input *in
 	       g->closure->event[k].at : (struct position){ 0 };
 }
 
+/* Returns the first own event that counts and has the identifier, preferably of that cycle. The log
+ * is 0 if there is none. */
+static struct position find_naming(const struct folding *g, const struct life *l, unsigned cycle,
+				   const struct ident *wanted)
+{
+	struct position first = { 0 };
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		const struct position at = own_position(g, line->input);
+		for (size_t i = 0; at.log && line_counts(line) && i < e->n_device; i++) {
+			struct ident one;
+			ident_normalise(e->device[i], &one);
+			if (strcmp(one.value, wanted->value) != 0)
+				continue;
+			if (line->cycle == cycle)
+				return at;
+			first = first.log ? first : at;
+		}
+	}
+	return first;
+}
+
+/* A certificate may name a device by any of its identifiers. */
+static int watch_suspects(struct watches *now, const struct folding *g)
+{
+	const struct history *h = &g->history;
+	int rc = 0;
+	for (unsigned life = 0; life < h->lives.count; life++) {
+		const struct life *l = &h->lives.life[life];
+		for (unsigned cycle = 0; cycle < l->cycle_count; cycle++) {
+			const unsigned names = reassess_is_suspect(h, life, cycle) ? l->ident_count : 0;
+			for (unsigned i = 0; rc == 0 && i < names; i++) {
+				const struct position at = find_naming(g, l, cycle, &l->ident[i]);
+				rc = at.log ? watches_add(now, WATCH_SUSPECT, cycle, at) : 0;
+			}
+		}
+	}
+	return rc;
+}
+
 /* Folds the device with what was recorded of it and its disks, and adds what it counts for. These
  * events come first in the closure. */
 static int contribute(struct folding *g, struct txn *t, const struct figures_rules *rules)
@@ -186,6 +227,8 @@ int device_fold(const struct lookup_result *c, struct txn *t, const struct figur
 		rc = history_compute(h);
 	if (rc == 0 && rules->self)
 		held_take(&h->lives, &h->parts, rules->self, own_position, &g, out->held);
+	if (rc == 0)
+		rc = watch_suspects(out->watches, &g);
 	if (rc == 0)
 		rc = watches_take(out->watches, &g, &h->lives, &h->parts);
 	folding_clear(&g);

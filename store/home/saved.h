@@ -20,6 +20,8 @@
  * creates the second, where the users of a node may write; tracd then removes both. */
 #define REASSESS_DUE "reassess-due"
 #define REASSESS_DONE "bench/reassess-done"
+/* trac reassess --acknowledge creates this file, and tracd removes it with the alert. */
+#define CERTIFICATES_ACKNOWLEDGED "bench/certificates-acknowledged"
 
 /* This marker is set by any program that finds damage. A check, repair or restore clears it. */
 #define STORE_DAMAGED "store-damaged"

@@ -5,15 +5,15 @@
 #include "proto/event/keys.h"
 #include "store/lookup/internal.h"
 
-/* Largest number of media that are followed for one closure. A server has 24. */
-#define MEDIA_MAX 32
+/* A disk may have both a serial number and a WWN. */
+#define IDENTS_MAX (2 * DEVICE_DISKS_MAX)
 
 /* As many devices are counted anew when a new event names their disk. */
 #define DISK_EVENTS_MAX NEIGHBOURS_MAX
 
 struct media {
 	unsigned count;
-	struct ident ident[MEDIA_MAX];
+	struct ident ident[IDENTS_MAX];
 };
 
 static void media_take(void *ctx, const struct ident *id)
@@ -26,7 +26,7 @@ static void media_take(void *ctx, const struct ident *id)
 		if (strcmp(m->ident[i].value, id->value) == 0)
 			return;
 	}
-	if (m->count < MEDIA_MAX)
+	if (m->count < IDENTS_MAX)
 		m->ident[m->count++] = *id;
 }
 

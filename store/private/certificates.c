@@ -5,11 +5,17 @@
  */
 #include "store/private/certificates.h"
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "store/private/sql.h"
 
 #define HEADER_SIZE 17
+#define CLAIM_SIZE sizeof(uint64_t)
+#define SELECT_CERTIFICATES \
+	"SELECT substr(name, 13), value FROM facts " \
+	"WHERE name > 'certificate/' AND name < 'certificate0'"
 
 int certificates_put(struct private_db *db, const struct issued_certificate *row, struct fault *f)
 {
@@ -57,10 +63,7 @@ static bool parse_value(struct span value, struct issued_certificate *out)
 int certificates_each(struct private_db *db, certificate_visit *visit, void *ctx, struct fault *f)
 {
 	struct sql_rows r;
-	sql_select(&r, db,
-		   "SELECT substr(name, 13), value FROM facts "
-		   "WHERE name > 'certificate/' AND name < 'certificate0'",
-		   NULL);
+	sql_select(&r, db, SELECT_CERTIFICATES, NULL);
 	while (sql_next(&r)) {
 		struct issued_certificate row = { .selection = sql_column_text(&r, 0) };
 		if (parse_value(sql_column_blob(&r, 1), &row))
@@ -94,4 +97,62 @@ int certificates_list(struct private_db *db, const char *donor, struct certifica
 							 (unsigned)sql_column_int(&r, 1),
 							 sql_column_int(&r, 2) };
 	return sql_finish(&r, f) < 0 ? -1 : count;
+}
+
+/* --- claims --- */
+
+static int compare_claims(const void *left, const void *right)
+{
+	return memcmp(left, right, CLAIM_SIZE);
+}
+
+static bool has_claim(struct span sorted, const uint8_t *claim)
+{
+	return sorted.size
+	       && bsearch(claim, sorted.data, sorted.size / CLAIM_SIZE, CLAIM_SIZE, compare_claims);
+}
+
+bool certificate_has_claim(const struct issued_certificate *row, uint64_t hash)
+{
+	uint8_t claim[CLAIM_SIZE];
+	put_u64(claim, hash);
+	return has_claim(row->claims, claim);
+}
+
+/* Appends the value of a certificate without those claims. */
+static void write_without(struct span value, struct span claims, struct buffer *out)
+{
+	struct issued_certificate row;
+	const size_t header = parse_value(value, &row) ? value.size - row.claims.size : value.size;
+	write_bytes(out, value.data, header);
+	for (size_t at = header; at + CLAIM_SIZE <= value.size; at += CLAIM_SIZE) {
+		if (!has_claim(claims, value.data + at))
+			write_bytes(out, value.data + at, CLAIM_SIZE);
+	}
+}
+
+/* An update that keeps the name does not disturb the query. */
+int certificates_withdraw(struct private_db *db, struct buffer *claims, struct fault *f)
+{
+	struct buffer kept = { .max = SIZE_MAX };
+	struct sql_rows r;
+	int rc = 0;
+	if (!claims->used)
+		return 0;
+	qsort(claims->data, claims->used / CLAIM_SIZE, CLAIM_SIZE, compare_claims);
+	sql_select(&r, db, SELECT_CERTIFICATES, NULL);
+	while (rc >= 0 && sql_next(&r)) {
+		const struct span value = sql_column_blob(&r, 1);
+		char selection[SELECTION_SIZE];
+		snprintf(selection, sizeof selection, "%s", sql_column_text(&r, 0));
+		buffer_reset(&kept);
+		write_without(value, (struct span){ claims->data, claims->used }, &kept);
+		if (kept.used < value.size)
+			rc = sql_run(db,
+				     "UPDATE facts SET value = ? WHERE name = 'certificate/' || ?",
+				     SQL_ARGS(sql_blob(kept.data, kept.used), sql_text(selection)),
+				     f);
+	}
+	buffer_clear(&kept);
+	return sql_finish(&r, rc < 0 ? &(struct fault){ 0 } : f) < 0 || rc < 0 ? -1 : 0;
 }

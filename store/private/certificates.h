@@ -5,6 +5,8 @@
 #include "proto/base/bytes.h"
 #include "store/private/db.h"
 
+#define SELECTION_SIZE 160
+
 struct issued_certificate {
 	/* A key for the choice of devices, "DONOR/YEAR" for a yearly certificate. It is NULL for a
 	 * certificate of version 1.3.0. */
@@ -14,13 +16,17 @@ struct issued_certificate {
 	bool is_of_lot;
 	unsigned devices;
 	int64_t time_ms;
-	struct span claims; /* see cli/core/recording/claims.c */
+	struct span claims; /* sorted results of claim_hash(), each written by write_u64() */
 };
 
 /* Replaces the earlier certificate of the same selection. Call it in a transaction. */
 int certificates_put(struct private_db *db, const struct issued_certificate *row, struct fault *f);
 typedef void certificate_visit(void *ctx, const struct issued_certificate *row);
 int certificates_each(struct private_db *db, certificate_visit *visit, void *ctx, struct fault *f);
+
+bool certificate_has_claim(const struct issued_certificate *row, uint64_t hash);
+/* Sorts these claims, and removes them from all certificates. Call it in a transaction. */
+int certificates_withdraw(struct private_db *db, struct buffer *claims, struct fault *f);
 
 struct certificate_row {
 	unsigned year, devices;

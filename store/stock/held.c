@@ -94,7 +94,7 @@ bool held_knows_disk(const struct held *h)
 void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE])
 {
 	out[0] = (uint8_t)h->class.state;
-	out[1] = (uint8_t)(h->class.data | h->class.is_below_level << 7);
+	out[1] = (uint8_t)h->class.data;
 	out[2] = (uint8_t)h->class.type;
 	out[3] = (uint8_t)(h->class.unreceived | h->class.in_repair << 1 | h->class.is_locked << 2
 			   | h->class.is_broken << 3 | h->class.has_price << 4
@@ -110,8 +110,7 @@ bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
 	const unsigned flags = bytes[3];
 	*out = (struct held){
 		.class.state = bytes[0],
-		.class.data = bytes[1] & 127,
-		.class.is_below_level = bytes[1] & 128,
+		.class.data = bytes[1],
 		.class.type = bytes[2],
 		.class.unreceived = flags & 1,
 		.class.in_repair = flags & 2,
@@ -127,7 +126,7 @@ bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
 		.class.sale = bytes[9] >> 4 & 3,
 		.class.is_open_loan = bytes[9] & 64,
 	};
-	return out->class.state <= STATE_LOST && out->class.data <= DATA_FAILED
+	return out->class.state <= STATE_LOST && out->class.data < DATA_STATES
 	       && out->class.way <= TRAC__WAY__WAY_UNKNOWN;
 }
 
@@ -319,7 +318,6 @@ static void write_if_here(const struct source *s, unsigned number)
 		.class.is_locked = life_locks(life, life->cycle_count) != 0,
 		.class.is_broken = life_is_broken(life),
 		.class.is_declared = life_is_declared(life),
-		.class.is_below_level = device_erasure(s->lives, s->parts, life).is_below_level,
 	};
 	write_life(s, number, life, failure ? failure : life_since(life), &h);
 }
@@ -377,7 +375,7 @@ static void write_disk_tasks(const struct source *s, const struct life *life)
 			continue;
 		struct held h = { .class.state = STATE_RECEIVED, .class.type = HELD_DISK };
 		h.since = h.lot = h.donor = s->where(s->ctx, d->moved_by);
-		h.class.data = d->data == DATA_FAILED ? DATA_FAILED : DATA_TO_ERASE;
+		h.class.data = data_is_left(d->data) ? d->data : DATA_TO_ERASE;
 		h.since_ms = d->moved_by->event->time_ms;
 		set_lot(&h, d->moved_by);
 		set_donor(&h, d->moved_by);

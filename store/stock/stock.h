@@ -25,14 +25,13 @@
 struct held_class {
 	enum life_state state;
 	enum data_state data;
-	unsigned type;       /* enum DeviceType, or HELD_DISK */
-	bool in_repair;      /* it holds the files of a user who brought it for repair */
-	bool is_locked;      /* life_locks() */
-	bool is_broken;      /* life_is_broken() */
-	bool is_below_level; /* device_erasure() */
-	bool is_declared;    /* life_is_declared(), now or at its hand-over */
-	bool unreceived;     /* the holder has recorded no arrival of it */
-	Trac__Way way;       /* WAY_NONE: the device is here */
+	unsigned type;    /* enum DeviceType, or HELD_DISK */
+	bool in_repair;   /* it holds the files of a user who brought it for repair */
+	bool is_locked;   /* life_locks() */
+	bool is_broken;   /* life_is_broken() */
+	bool is_declared; /* life_is_declared(), now or at its hand-over */
+	bool unreceived;  /* the holder has recorded no arrival of it */
+	Trac__Way way;    /* WAY_NONE: the device is here */
 	Trac__Sale sale;
 	bool is_open_loan;
 	bool with_partner;  /* an intermediary has it, and is to pass it on */

@@ -17,7 +17,7 @@ class Laptop:
     is_locked: bool = False
     was_received: bool = False
     is_known_clean: bool = False
-    is_resold: bool = False  # on a later day, so it may hold the data of its first buyer
+    is_resold: bool = False  # It may hold the data of its first buyer
 
     @property
     def disk(self):
@@ -145,7 +145,7 @@ class Story:
         self.sell(sold)
         self.act('recycled', recycled)
         if sold and self.errs('second sale', .2):
-            sold[0].is_resold = not self.is_live
+            sold[0].is_resold = True
             self.pass_time(1)
             self.sell(sold[:1])
 

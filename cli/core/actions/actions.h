@@ -86,9 +86,6 @@ unsigned action_find_offers(const struct form *device, struct action_offer out[A
 /* Returns true if this workshop has had the device in its current cycle. */
 bool action_can_edit(const struct form *device);
 bool action_is_with_partner(const struct form_known *device);
-/* Returns true if the device may hold data, or is erased less thoroughly than its donor
- * requires. */
-bool action_needs_wipe(const struct form_known *device);
 
 /* --- looking up one device --- */
 

@@ -23,11 +23,6 @@ bool action_is_with_partner(const struct form_known *k)
 	       && k->status.recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 }
 
-bool action_needs_wipe(const struct form_known *k)
-{
-	return status_holds_data(&k->status) || k->status.erasure.is_below_level;
-}
-
 static bool is_here(const struct form *s)
 {
 	return !strcmp(s->known.status.holder, s->member) && s->known.status.has_arrived;
@@ -54,6 +49,11 @@ static bool is_refused_but_kept(const struct form *s)
 static bool is_disk_elsewhere(const struct form *s)
 {
 	return *s->known.place.disk_holder && strcmp(s->known.place.disk_holder, s->member) != 0;
+}
+
+static bool has_disk_to_change(const struct form_known *k)
+{
+	return k->storage.inside || *k->storage.exchanged;
 }
 
 static bool is_expected(const struct form_known *k)
@@ -85,11 +85,11 @@ static struct offers offer_work(const struct form *s)
 		return k->status.is_tested && !k->status.broken
 			       ? OFFERS(ACTION_HANDED_BACK, ACTION_REPAIRED)
 			       : OFFERS(ACTION_REPAIRED, ACTION_TESTED, ACTION_HANDED_BACK);
-	if (action_needs_wipe(k) && k->status.erasure.method == METHOD_DESTRUCTION)
+	if (status_holds_data(&k->status) && k->status.erasure.method == METHOD_DESTRUCTION)
 		return k->is_phone
 			       ? OFFERS(ACTION_DISK_DESTROYED, ACTION_STORED)
 			       : OFFERS(ACTION_DISK_DESTROYED, ACTION_DISK_REMOVED, ACTION_STORED);
-	if (action_needs_wipe(k))
+	if (status_holds_data(&k->status))
 		return k->is_phone ? OFFERS(ACTION_RESET, ACTION_WIPED, ACTION_STORED)
 				   : OFFERS(ACTION_WIPED, ACTION_DISK_REMOVED, ACTION_STORED);
 	if (k->decision == TRAC__AUDIT_DECISION__PARTS || k->decision == TRAC__AUDIT_DECISION__WEEE)
@@ -124,8 +124,9 @@ static struct offers find_offers(const struct form *s)
 	if (action_is_with_partner(k))
 		return OFFERS(ACTION_PASSED_ON, ACTION_RETURNED);
 	if (is_refused_but_kept(s))
-		return action_needs_wipe(k) ? OFFERS(ACTION_REFUSED, ACTION_WIPED, ACTION_RECYCLED)
-					    : OFFERS(ACTION_REFUSED, ACTION_RECYCLED);
+		return status_holds_data(&k->status)
+			       ? OFFERS(ACTION_REFUSED, ACTION_WIPED, ACTION_RECYCLED)
+			       : OFFERS(ACTION_REFUSED, ACTION_RECYCLED);
 	if (k->status.state == STATE_LOST)
 		return OFFERS(ACTION_RETURNED);
 	/* The reason of a return decides whether the device is a new donation. */
@@ -172,7 +173,7 @@ static struct warnings find_warnings(const struct form *s, const struct action *
 	const int mode = k->field ? word_value(&trac__mode__descriptor, k->word) : 0;
 	const Trac__MadeAvailable hand_over = { .mode = (Trac__Mode)(mode > 0 ? mode : 0),
 						.to_owner = k->id == ACTION_HANDED_BACK };
-	if (k->id == ACTION_NOT_COMING || is_for_spare_disk(s, k))
+	if (k->id == ACTION_NOT_COMING || is_for_spare_disk(s, k) || s->known.is_loose)
 		return (struct warnings){ 0 };
 	return warnings_find(&s->known.status, s->member, action_kind(k), &hand_over);
 }
@@ -218,7 +219,12 @@ static bool is_offered(const struct form *s, const struct action *k)
 		return known->status.locks;
 	if (k->id == ACTION_RECEIVED && has_left_here(s) && can_come_back(known))
 		return false;
-	if (k->id == ACTION_DISK_CHANGED && (known->is_phone || !known->storage.inside))
+	if (known->is_loose && k->id == ACTION_SENT)
+		return !known->is_new && !is_disk_elsewhere(s)
+		       && known->status.data != DATA_DESTROYED;
+	if (k->id == ACTION_DISK_FOUND && known->is_phone)
+		return false;
+	if (k->id == ACTION_DISK_CHANGED && (known->is_phone || !has_disk_to_change(known)))
 		return false;
 	if (!is_possible_where_it_is(s, k) || (k->id == ACTION_RESET && !known->is_phone))
 		return false;
@@ -263,17 +269,16 @@ static enum advice_severity against_data(const struct form_known *k, unsigned ta
 {
 	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && status_holds_data(&k->status))
 		return object(why, ADVICE_NOTICE,
-			      _("the device would leave without a recorded wipe"));
-	if (tag == TRAC__EVENT__BODY_TRANSFER_SENT && k->status.erasure.is_below_level)
-		return object(why, ADVICE_NOTICE,
-			      _(erasure_method_advice(k->status.erasure.method)));
+			      k->status.data == DATA_WEAK
+				      ? _(erasure_method_advice(k->status.erasure.method))
+				      : _("the device would leave without a recorded wipe"));
 	if (tag != TRAC__EVENT__BODY_DATA_ERASED)
 		return ADVICE_NONE;
 	if (status_holds_user_files(&k->status))
 		return object(why, ADVICE_WARNING,
 			      _("a wipe would delete files that the device's user "
 				"expects to keep"));
-	if (k->status.data == DATA_ERASED && !k->status.doubts && !k->status.erasure.is_below_level)
+	if (k->status.data == DATA_ERASED && !k->status.doubts)
 		return object(why, ADVICE_WARNING, _("already wiped"));
 	if (k->status.data == DATA_NO_MEDIUM || k->status.data == DATA_DESTROYED)
 		return object(why, ADVICE_WARNING, _("has no disk"));
@@ -336,12 +341,14 @@ static enum advice_severity find_objection(const struct form *s, const struct ac
 					      : object(why, ADVICE_WARNING, _("is not expected"));
 	if (is_for_spare_disk(s, k))
 		return ADVICE_NONE;
-	if (k->id == ACTION_DISK_CHANGED && !s->known.is_new && !s->known.storage.inside)
+	if (k->id == ACTION_DISK_CHANGED && !s->known.is_new && !has_disk_to_change(&s->known))
 		return object(why, ADVICE_WARNING, _("has no disk"));
 	if (k->id == ACTION_RESET && !s->known.is_phone)
 		return object(why, ADVICE_WARNING, _("is not a phone or a tablet"));
 	if (k->id == ACTION_PASSED_ON && !action_is_with_partner(&s->known))
 		return object(why, ADVICE_WARNING, _("is not with a partner"));
+	if (k->id == ACTION_SENT && s->known.is_loose)
+		return ADVICE_NONE;
 	const struct warnings w = find_warnings(s, k);
 	warnings_describe(&w, why);
 	if (w.text[WARNING_NOT_WORKING]) {

@@ -31,6 +31,15 @@ const char *action_find_disk_question(const struct action_plan *p, unsigned devi
 	return NULL;
 }
 
+static bool names_donor_and_workshop(const struct fields *event)
+{
+	const char *origin = fields_value(event, "origin"),
+		   *type = fields_value(event, "donor_type");
+	return origin && word_value(&trac__origin__descriptor, origin) == TRAC__ORIGIN__NETWORK
+	       && type
+	       && word_value(&trac__donor_type__descriptor, type) != TRAC__DONOR_TYPE__REFURBISHER;
+}
+
 /* What people mistype is refused here. The batch refuses the rest when it builds the event. */
 static int validate_event(const struct fields *event, struct batch *b, struct fault *f)
 {
@@ -42,6 +51,11 @@ static int validate_event(const struct fields *event, struct batch *b, struct fa
 			"%1s is missing: list the functions that do not work, or write 0 if "
 			"everything works",
 			STATED_FAILED);
+	if (k->tag == TRAC__EVENT__BODY_RECEIVED && names_donor_and_workshop(event))
+		return fault_set(f, FAULT_INPUT,
+				 "a device comes either from a donor or from another workshop. "
+				 "Remove %1s or the donor",
+				 "origin");
 	return fields_check_typed(event, NULL, f) < 0 ? -1
 						      : known_check_serials(&b->client, event, f);
 }

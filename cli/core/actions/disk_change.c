@@ -7,7 +7,8 @@
 
 int action_check_old_disk(const struct form *device, struct fault *f)
 {
-	if (device->known.is_new || device->known.storage.inside)
+	if (device->known.is_new || device->known.storage.inside
+	    || *device->known.storage.exchanged)
 		return 0;
 	return fault_set(f, FAULT_INPUT,
 			 "%s has no disk to take out. Record the fitted disk as an upgrade",

@@ -70,7 +70,7 @@ static void find_early(const struct brief *b, const struct life *l, struct form_
 static int take_life(const struct brief *b, unsigned at, struct form_known *known, struct fault *f)
 {
 	const struct life *l = &b->view->lives.life[at];
-	form_known_read(known, &b->view->lives, &b->view->parts, l);
+	form_known_read(known, &b->view->lives, l);
 	find_early(b, l, known);
 	return life_fields(l, &known->ident, f);
 }

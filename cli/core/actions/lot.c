@@ -99,7 +99,7 @@ static int open_form(struct selection *a, struct form *form, const struct life *
 	memcpy(form->query, form->typed, sizeof form->query);
 	form->is_open = true;
 	form->known = (struct form_known){ 1, .life = &a->all, .is_shared = true, .chosen = l };
-	form_known_read(&form->known, &a->all.view.lives, &a->all.view.parts, l);
+	form_known_read(&form->known, &a->all.view.lives, l);
 	return life_fields(l, &form->known.ident, f);
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/core/actions/internal.h"
+#include "cli/core/forms/disk_count.h"
 #include "cli/core/output/text.h"
 
 /* --- the ids and further events of a statement --- */
@@ -93,6 +94,22 @@ static int plan_description(const struct form *s, const struct fields *stated, s
 			  fields_value(stated, "device_type") ? NULL : type, NULL);
 }
 
+static int plan_inventory(const struct form *s, const struct fields *stated, struct fields *out,
+			  struct fault *f)
+{
+	if (!stated->count)
+		return 0;
+	if (!disk_count_applies(selection_device_type(s, &s->event)))
+		return fault_set(
+			f, FAULT_INPUT,
+			"%1s applies only to a computer. Give its type, such as type=laptop",
+			ANSWER_DISK_COUNT);
+	if (disk_count_at_arrival(s, stated->at->value, out, f) < 0)
+		return -1;
+	fields_drop(out, "id");
+	return 0;
+}
+
 /* --- the plan --- */
 
 int plan_give_fields(struct form *s, const struct action_request *q, struct fault *f)
@@ -163,7 +180,8 @@ static int plan_statement(struct action_plan *p, unsigned device, struct action_
 			     && make_stated(p->selection, s, &q, &stated, f) == 0;
 	fields_clear(&stated);
 	if (!is_made || plan_description(s, &statement->description, &own->description, f) < 0
-	    || plan_further_event(s, "graded", &statement->grade, &own->grade, f) < 0)
+	    || plan_further_event(s, "graded", &statement->grade, &own->grade, f) < 0
+	    || plan_inventory(s, &statement->inventory, &own->inventory, f) < 0)
 		return -1;
 	return fields_value(&statement->event, "id") ? write_ids(p, device, f) : 0;
 }
@@ -211,8 +229,8 @@ const struct fields *action_planned_event(const struct action_plan *p, unsigned 
 {
 	const struct device_plan *own = &p->device[device];
 	const struct fields *event[PLANNED_COUNT] = { &p->selection->device[device].event,
-						      &own->removal, &own->description,
-						      &own->grade };
+						      &own->removal, &own->description, &own->grade,
+						      &own->inventory };
 	return event[which];
 }
 
@@ -223,6 +241,7 @@ void action_plan_clear(struct action_plan *p)
 		fields_clear(&p->device[i].removal);
 		fields_clear(&p->device[i].description);
 		fields_clear(&p->device[i].grade);
+		fields_clear(&p->device[i].inventory);
 	}
 	free(p->device);
 	free(p->answers);

@@ -22,6 +22,7 @@ enum planned_event {
 	PLANNED_REMOVAL,
 	PLANNED_DESCRIPTION,
 	PLANNED_GRADE,
+	PLANNED_INVENTORY,
 	PLANNED_COUNT
 };
 
@@ -29,8 +30,9 @@ enum planned_event {
 #define GRID_GENERAL "general"
 
 struct device_plan {
-	struct fields removal, description, grade; /* Each is empty if there is no such event. */
-	uint8_t id[EVENT_ID_SIZE];                 /* of the main event of a statement */
+	/* Each is empty if there is no such event. */
+	struct fields removal, description, grade, inventory;
+	uint8_t id[EVENT_ID_SIZE]; /* of the main event of a statement */
 };
 
 /* The arrays have one element for each selected device. */

@@ -204,11 +204,14 @@ bool action_choose(struct selection *a, struct form *s, const struct action *k)
 	if (k->id == ACTION_HANDED_BACK && fields_set(&s->given, k->field, k->word, &ignored) == 0)
 		form_fill_hand_back(s, &s->given);
 	s->changes_disk |= k->id == ACTION_DISK_CHANGED;
+	s->finds_disk = k->id == ACTION_DISK_FOUND;
 	if (k->id == ACTION_RESET)
 		fields_set(&s->given, k->field, k->word, &ignored);
 	if (k->id == ACTION_NOT_COMING)
 		give_up(s, k);
 	form_choose(s, kind, &a->notes);
+	if (k->id == ACTION_ARRIVED && s->kind != kind)
+		fields_set(&s->given, "origin", "network", &ignored);
 	return form_is_ready(s);
 }
 

@@ -42,8 +42,7 @@ static int add_facts(struct form *form, struct fault *f)
 			       || fields_value(&form->event, "donor_type");
 	struct form_step step;
 	for (unsigned i = 0; form_step_of(form->kind->name, i, &step); i++) {
-		const bool is_donor = starts_with(step.field, "donor")
-				      || !strcmp(step.field, "origin");
+		const bool is_donor = starts_with(step.field, "donor");
 		if (!strcmp(step.field, "date") || !strcmp(step.field, "operation")
 		    || (is_donor && has_donor) || starts_with(step.field, "medium."))
 			continue;
@@ -85,6 +84,8 @@ static int add_disk(struct form *form, struct fault *f)
 {
 	const enum disk_ask ask = form_disk_ask(form, STATED_DISK);
 	const struct form_storage *storage = &form->known.storage;
+	if (form->finds_disk)
+		return form_list_found_disk(form, f);
 	if (ask == DISK_ASK_OUT && form->changes_disk && !form_names_disk(&form->event)
 	    && action_check_old_disk(form, f) < 0)
 		return -1;
@@ -279,6 +280,8 @@ static int choose_kind(struct selection *a, struct form *form, const struct acti
 					 ? _("\"%s\" does not apply to %s, which is a loose disk")
 					 : _("\"%s\" does not apply to %s, which is a device"),
 				 q->statement->word, form->typed);
+	if (form->known.is_loose)
+		return 0;
 	/* A device from a workshop that recorded no shipment is recorded as received. */
 	if (kind->tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED || fields_value(stated, "shipment"))
 		form->kind = kind;
@@ -359,7 +362,7 @@ int stated_fill(struct selection *a, struct form *form, const struct action_requ
 	const bool is_literal = q->statement->is_complete || is_written_in_full(q->statement, form);
 	const bool uses_history = form->is_open && !is_literal;
 	const bool is_strict = q->batch->options.strictness == REFUSES_NOTICES;
-	form->kind = q->action ? action_kind(q->action) : q->statement->kind;
+	form->kind = q->statement->kind;
 	fields_clear(&form->event);
 	if (uses_history && q->action && choose_kind(a, form, q, stated, f) < 0)
 		return -1;

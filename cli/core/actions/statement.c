@@ -99,6 +99,9 @@ static struct fields *find_destination(struct statement *s, char name[FIELD_NAME
 		return &s->devices;
 	if (is_among(name, STATED_NOTE "," ANSWER_SHELF "," ANSWER_DUE))
 		return &s->private;
+	if (s->kind->tag == TRAC__EVENT__BODY_RECEIVED
+	    && is_among(name, ANSWER_DISK_COUNT ",disques"))
+		return &s->inventory;
 	if (word_is(name, "grade")) {
 		snprintf(name, FIELD_NAME_SIZE, "grade");
 		return &s->grade;
@@ -317,6 +320,7 @@ void statement_clear(struct statement *s)
 	fields_clear(&s->event);
 	fields_clear(&s->description);
 	fields_clear(&s->grade);
+	fields_clear(&s->inventory);
 	fields_clear(&s->private);
 }
 

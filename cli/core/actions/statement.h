@@ -25,6 +25,7 @@ struct statement {
 	struct fields devices;
 	struct fields event;              /* begins with the kind */
 	struct fields description, grade; /* the fields that need an event of their own */
+	struct fields inventory;          /* the number of disks at an arrival */
 	struct fields private;            /* the note, the shelf and the due date */
 	const char *commune;              /* the default of a complete event; borrowed */
 	uint64_t confirmed;               /* the warnings of the field FIELD_CONFIRM */

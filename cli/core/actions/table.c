@@ -88,6 +88,8 @@ static const struct action table[ACTIONS_WITH_FORM] = {
 	    .takes_request = true),
 	ROW(DISK_CHANGED, UPGRADED, DISKS, N_("Change the disk"),
 	    ngettext("Disk changed", "Disks changed"), .field = "component", .word = "disk"),
+	ROW(DISK_FOUND, IDENTIFIED, DISKS, N_("Add a disk that was found"),
+	    ngettext("Further disk found", "Further disks found")),
 	/* One action records both halves of a replacement: see ANSWER_REPLACES. */
 	ROW(REPLACEMENT, MADE_AVAILABLE, NONE, N_("Replace"),
 	    ngettext("Handed over as a replacement", "Handed over as replacements"),

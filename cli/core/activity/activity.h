@@ -55,6 +55,7 @@ enum action_id {
 	ACTION_UNRESERVED,
 	ACTION_PASSED_ON,
 	ACTION_DISK_CHANGED,
+	ACTION_DISK_FOUND,
 	ACTION_REPLACEMENT,
 	ACTION_REPLACED,
 	/* The following actions have no form. */

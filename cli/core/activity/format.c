@@ -53,6 +53,7 @@ static const char *const names[ACTION_UNKNOWN + 1] = {
 	[ACTION_PASSED_ON] = "passed_on",
 	[ACTION_REPLACEMENT] = "replacement",
 	[ACTION_DISK_CHANGED] = "disk_changed",
+	[ACTION_DISK_FOUND] = "disk_found",
 	[ACTION_REPLACED] = "replaced",
 	[ACTION_IMPORTED] = "imported",
 	[ACTION_ANSWERED] = "answered",

@@ -126,6 +126,35 @@ static int complete_changes(const Trac__Event *e, const char *home, struct field
 	return 0;
 }
 
+/* A change such as medium.serial applies to the only element of a list. Its joined form is
+ * therefore replaced with one field for each of its values. */
+static int split_element(const Trac__Event *e, const char *name, struct fields *all,
+			 struct fault *f)
+{
+	const struct kind *kind;
+	const ProtobufCMessage *body = event_body(e, &kind);
+	const ProtobufCFieldDescriptor *list = find_field(body, name);
+	if (!strchr(name, '.') || !list || list->label != PROTOBUF_C_LABEL_REPEATED)
+		return 0;
+	if (field_count(body, list) > 1)
+		return fault_set(f, FAULT_INPUT,
+				 "%1s could mean several items of this event. Give all of them "
+				 "again, with one %1s= for each",
+				 name, list->name);
+	if (!fields_value(all, list->name))
+		return 0;
+	fields_drop(all, list->name);
+	json_t *whole = body_json(e);
+	json_t *element = json_pack("{s:O}", list->name,
+				    json_array_get(json_object_get(whole, list->name), 0));
+	char *text = json_dumps(element, 0);
+	const int rc = fields_from_json(all, text, strlen(text), f);
+	free(text);
+	json_decref(element);
+	json_decref(whole);
+	return rc;
+}
+
 /* A draft needs an identifier, but that is not taken from it. */
 static int merge_fields(const Trac__Event *e, const struct fields *changes, struct fields *out,
 			struct fault *f)
@@ -135,8 +164,11 @@ static int merge_fields(const Trac__Event *e, const struct fields *changes, stru
 	    || amend_read_fields(e, out, f) < 0
 	    || (e->n_device && fields_add(out, "serial", "5CD1234XYZ", f) < 0))
 		return -1;
-	for (unsigned i = 0; i < changes->count; i++)
+	for (unsigned i = 0; i < changes->count; i++) {
+		if (split_element(e, changes->at[i].name, out, f) < 0)
+			return -1;
 		fields_drop(out, stored_name(changes->at[i].name, name));
+	}
 	for (const struct field *c = changes->at; c < changes->at + changes->count; c++) {
 		if (*c->value && fields_add(out, c->name, c->value, f) < 0)
 			return -1;

@@ -196,12 +196,6 @@ bool form_is_elsewhere(const struct form *form)
 	return *form->known.status.holder && strcmp(form->known.status.holder, form->member) != 0;
 }
 
-bool form_is_awaited(const struct form *form)
-{
-	return *form->known.place.shipment
-	       && strcmp(form->known.place.addressee, form->member) == 0;
-}
-
 /* --- the maker of a serial number, or the owner of an inventory number --- */
 
 const char *form_owner_ask(const struct form *form)
@@ -271,7 +265,7 @@ void form_set_disk(struct form *form, const char *type)
 bool form_kind_fits(const struct form *form, const struct kind *k)
 {
 	if (form->known.is_loose)
-		return form_is_of_disk(k);
+		return form_is_of_disk(k) || k->tag == TRAC__EVENT__BODY_TRANSFER_SENT;
 	return k->tag != TRAC__EVENT__BODY_MEDIUM_RECEIVED || form->known.is_new;
 }
 
@@ -289,6 +283,9 @@ bool form_choose(struct form *form, const struct kind *k, struct buffer *notes)
 					  "describe the device."));
 		form->kind = kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
 	}
+	/* The shipment of a loose disk is a removal with a recipient. */
+	if (form->known.is_loose && k->tag == TRAC__EVENT__BODY_TRANSFER_SENT)
+		form->kind = kind_by_tag(TRAC__EVENT__BODY_MEDIUM_REMOVED);
 	if (k->tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED || *form->known.place.shipment)
 		return true;
 	form->kind = kind_by_tag(TRAC__EVENT__BODY_RECEIVED);

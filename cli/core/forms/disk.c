@@ -7,6 +7,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/disk_text.h"
 #include "proto/base/hashtable.h"
+#include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/event/fact.h"
 #include "proto/event/reflect.h"
@@ -79,6 +80,12 @@ void form_read_disks(struct form_known *k, const struct life *l)
 		storage->disk[storage->disks++] = make_choice(l, d);
 		storage->inside += d->place != DISK_REMOVED;
 		storage->has_open_spare |= disk_is_task(l, d);
+	}
+	*storage->exchanged = '\0';
+	for (unsigned i = l->disk_count; i < l->disk_count + l->moved_on_count; i++) {
+		if (l->disk[i].was_original)
+			snprintf(storage->exchanged, sizeof storage->exchanged, "%s",
+				 l->disk[i].serial);
 	}
 }
 
@@ -191,9 +198,45 @@ bool form_needs_disk_description(const struct form *form)
 int form_describe_changed_disk(struct form *form, struct fault *f)
 {
 	const char *size = fields_value(&form->event, "after_bytes");
-	if (add_absent(&form->event, "medium.type", "other", f) < 0)
+	const char *serial = fields_value(&form->event, "medium.serial");
+	/* The second half of an exchange confirms the records of its disk, as the first one does. */
+	const bool is_exchanged = form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED && serial
+				  && form_disk_same(serial, form->known.storage.exchanged);
+	if (add_absent(&form->event, "medium.type", "other", f) < 0
+	    || add_absent(&form->event, "medium.original", is_exchanged ? "yes" : "", f) < 0)
 		return -1;
 	return add_absent(&form->event, "medium.capacity_bytes", size ? size : "", f);
+}
+
+/* A disk without a number is not cited, because an earlier wipe may have been of either disk. */
+static int list_disk(struct fields *event, const struct form_disk *d, struct fault *f)
+{
+	const char *type = word_of(&trac__medium_type__descriptor, d->type, false);
+	if (fields_add(event, "medium.type", type ? type : "other", f) < 0)
+		return -1;
+	if (!d->is_unnamed)
+		return fields_add(event, d->is_wwn ? "medium.wwn" : "medium.serial", d->serial, f);
+	return d->is_fitted && *d->entry ? fields_add(event, "medium.entry", d->entry, f) : 0;
+}
+
+int form_list_found_disk(struct form *form, struct fault *f)
+{
+	const struct form_storage *storage = &form->known.storage;
+	const char *serial = fields_value(&form->event, "medium.serial");
+	const char *type = word_of(&trac__device_type__descriptor, form->known.status.type, false);
+	const struct form_disk *same = form_disk_called(&form->known, serial ? serial : "");
+	if (same && same->place == DISK_INSIDE)
+		return fault_set(f, FAULT_INPUT, "the disk %s is already recorded in this device",
+				 quote_text(serial).text);
+	if (add_absent(&form->event, "device_type", type ? type : "", f) < 0
+	    || (!fields_value(&form->event, "medium")
+		&& add_absent(&form->event, "medium.type", "other", f) < 0))
+		return -1;
+	for (const struct form_disk *d = storage->disk; d < storage->disk + storage->disks; d++) {
+		if (d->place == DISK_INSIDE && list_disk(&form->event, d, f) < 0)
+			return -1;
+	}
+	return 0;
 }
 
 int form_copy_envelope(const struct fields *from, struct fields *to, struct fault *f)

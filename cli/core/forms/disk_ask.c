@@ -184,6 +184,12 @@ bool form_looks_like_disk_word(const char *answer)
 
 int form_refuse_unlisted_disk(const struct form *form, const char *answer, struct fault *f)
 {
+	const struct form_storage *storage = &form->known.storage;
+	for (unsigned i = 0; *answer && i < storage->disks; i++) {
+		const char *word = storage->disk[i].word;
+		if (!strncmp(word, answer, strlen(answer)) && word[strlen(answer)] == '-')
+			return form_refuse_disk(form, DISK_ASK_WHICH, f);
+	}
 	return fault_set(f, FAULT_INPUT,
 			 "%s has no disk \"%s\". Run trac show %s, or give the number of another "
 			 "disk as medium.serial",

@@ -124,7 +124,8 @@ int disk_count_make_event(const struct fields *beside, const char *type, int cou
 {
 	char text[2 * EVENT_ID_SIZE + 1];
 	uint8_t id[EVENT_ID_SIZE] = { 0 };
-	hex_read(id, sizeof id, fields_value(beside, "id"));
+	if (fields_value(beside, "id"))
+		hex_read(id, sizeof id, fields_value(beside, "id"));
 	id[8] ^= FORM_ID_DISK_COUNT;
 	hex_write(text, id, sizeof id);
 	if (fields_say(out, f, "kind", "identified", "id", text, "device_type", type, "no_medium",

@@ -28,6 +28,10 @@ static bool is_relevant(const struct form *form, const struct form_step *step)
 		return !type
 		       || word_value(&trac__donor_type__descriptor, type)
 				  != TRAC__DONOR_TYPE__INDIVIDUAL;
+	if (!strcmp(form->kind->name, "medium_removed") && !is_about(step, "medium.type"))
+		return is_about(step, "recipient") == known->is_loose;
+	if (form->finds_disk && strncmp(step->field, "medium.", strlen("medium.")) != 0)
+		return is_about(step, "device_type") && !known->status.type;
 	if (is_about(step, "to_owner"))
 		return false; /* a hand-back is an action of its own */
 	if (is_hand_back(&form->given) || is_hand_back(&form->event))
@@ -109,8 +113,6 @@ const char *form_known_answer(const struct form *form, const struct form_step *s
 		return "found";
 	if (is_about(step, "shipment") && *known->place.shipment)
 		return known->place.shipment;
-	if (is_about(step, "origin") && (form_is_elsewhere(form) || form_is_awaited(form)))
-		return "network";
 	if (is_about(step, "operation") && known->status.broken)
 		return word_of(&trac__function__descriptor, __builtin_ctz(known->status.broken),
 			       false);
@@ -125,8 +127,6 @@ const char *form_usual_answer(const struct form *form, const struct form_step *s
 {
 	if (is_about(step, "department") && *form->department)
 		return form->department;
-	if (is_about(step, "origin") && form_is_awaited(form))
-		return "network";
 	if (is_about(step, "nature") && form->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT
 	    && status_holds_data(&form->known.status))
 		return "possession";
@@ -143,8 +143,8 @@ static const char *propose(const struct form *form, const struct form_step *step
 	if (known || step->is_spoken)
 		return known;
 	/* "other" stands for an unknown type. The wipe of a loose disk must state the real one. */
-	if (is_about(step, "medium.type") && form_is_of_disk(form->kind)
-	    && form->known.is_loose != form_is_wipe(form->kind))
+	const bool is_wipe = form_is_wipe(form->kind);
+	if (is_about(step, "medium.type") && form->known.is_loose != is_wipe)
 		return "other";
 	return step->is_chosen ? NULL : form_usual_answer(form, step);
 }
@@ -318,6 +318,8 @@ int form_complete(struct form *form, const struct form_now *now, struct fault *f
 	uint8_t id[EVENT_ID_SIZE];
 	struct buffer bytes;
 	if (form_needs_disk_description(form) && form_describe_changed_disk(form, f) < 0)
+		return -1;
+	if (form->finds_disk && form_list_found_disk(form, f) < 0)
 		return -1;
 	memcpy(d.id, now->id, sizeof d.id);
 	buffer_init(&bytes, ENTRY_SIZE_MAX + 1024);

@@ -47,6 +47,7 @@ struct form {
 	struct fields given;   /* owned; fields for which no question is asked */
 	bool has_no_questions; /* the given fields are all that the event needs */
 	bool changes_disk;     /* the event is one half of the action "Change the disk" */
+	bool finds_disk;       /* the event is the action "Add a disk that was found" */
 	bool is_today;         /* the event is happening now, so its date is not asked for */
 	struct fields event;   /* owned */
 	const char *asked;     /* the field whose choices the user sees, or NULL */
@@ -95,8 +96,6 @@ bool form_may_be_disk(const struct form *form, const struct kind *k);
 void form_set_disk(struct form *form, const char *type);
 /* Returns true if another member holds the device. */
 bool form_is_elsewhere(const struct form *form);
-/* Returns true if the device is on its way to this member. */
-bool form_is_awaited(const struct form *form);
 /* Returns the untranslated question about form->owner. */
 const char *form_owner_ask(const struct form *form);
 /* Reads the answer to that question, and returns the name in it, or NULL after an error. */
@@ -165,6 +164,8 @@ int form_copy_envelope(const struct fields *from, struct fields *to, struct faul
 bool form_needs_disk_description(const struct form *form);
 /* Describes the disk of a change, without which earlier versions ignore a new one. */
 int form_describe_changed_disk(struct form *form, struct fault *f);
+/* Turns the description of a disk that was found into an inventory of all disks in the device. */
+int form_list_found_disk(struct form *form, struct fault *f);
 /* Returns the answer that follows from the history of the device, or NULL. */
 const char *form_known_answer(const struct form *form, const struct form_step *step);
 /* Returns the usual answer to a question, or NULL. */

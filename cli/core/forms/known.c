@@ -88,11 +88,10 @@ static void learn_announcement(struct form_known *k, const Trac__Event *e)
 	snprintf(k->place.lot, sizeof k->place.lot, "%s", e->lot ? e->lot : "");
 }
 
-void form_known_read(struct form_known *k, const struct lives *all, const struct parts *parts,
-		     const struct life *l)
+void form_known_read(struct form_known *k, const struct lives *all, const struct life *l)
 {
 	bool refused;
-	k->status = device_status(all, parts, l);
+	k->status = device_status(all, l);
 	k->is_phone = life_is_phone(l);
 	k->place.is_given_up = life_is_given_up(l);
 	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
@@ -186,7 +185,7 @@ void form_known_update(struct form *form, const struct unsent_events *unsent)
 		k->place.is_reserved = k->is_repaired = false;
 		k->place.shipment[0] = '\0';
 		k->storage.is_wipe_void_by_unsent = is_wipe_void_by_unsent(l);
-		form_known_read(k, &h.lives, &h.parts, l);
+		form_known_read(k, &h.lives, l);
 	}
 	history_clear(&h);
 }

@@ -30,9 +30,10 @@ struct form_disk {
 struct form_storage {
 	struct form_disk *disk; /* owned; the disks that an event can be about */
 	unsigned disks;
-	unsigned inside;             /* the number of these disks that were not removed */
-	bool has_moved;              /* A disk was removed, fitted or destroyed. */
-	bool is_wipe_void_by_unsent; /* Only a pending event keeps its wipe from counting. */
+	char exchanged[TEXT_MAX + 1]; /* the original disk, if another device has got it since */
+	unsigned inside;              /* the number of these disks that were not removed */
+	bool has_moved;               /* A disk was removed, fitted or destroyed. */
+	bool is_wipe_void_by_unsent;  /* Only a pending event keeps its wipe from counting. */
 	bool has_open_spare; /* A disk that has left the device, or may have, still holds data. */
 };
 
@@ -82,8 +83,7 @@ struct form_known {
 };
 
 /* Reads the place, condition and storage of a device. */
-void form_known_read(struct form_known *k, const struct lives *all, const struct parts *parts,
-		     const struct life *l);
+void form_known_read(struct form_known *k, const struct lives *all, const struct life *l);
 void form_known_clear(struct form_known *k);
 
 /* Returns true if both texts are the serial number of one disk. */

@@ -175,6 +175,8 @@ static const struct form_step step[] = {
 	{ "medium_removed", "medium.type", N_("What kind of disk?"), .value = "other" },
 	{ "medium_removed", "destination", N_("Where does the disk go?"), .value = "to_destruction",
 	  .optional = true },
+	{ "medium_removed", "recipient", N_("To which workshop? Type its short name"),
+	  .value = NULL },
 	{ "medium_destroyed", "medium.serial", N_("Serial number of its disk"), .optional = true },
 	{ "medium_destroyed", "medium.type", N_("What kind of disk?"), .value = "other" },
 	{ "medium_destroyed", "method", N_("How was it destroyed?"), .value = "shredding",
@@ -643,7 +645,9 @@ static int read_yes(const struct form *s, const ProtobufCEnumDescriptor *e, cons
 
 bool form_asks_member(const struct form *s, const char *field)
 {
-	return s->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT && !strcmp(field, "recipient");
+	return !strcmp(field, "recipient")
+	       && (s->kind->tag == TRAC__EVENT__BODY_TRANSFER_SENT
+		   || s->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED);
 }
 
 const char *form_member_title(const struct member *m)

@@ -6,6 +6,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/observer.h"
+#include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/wire/unpack.h"
@@ -51,6 +52,21 @@ out:
 	return reply;
 }
 
+static bool is_unanswered(const Trac__Reply *r)
+{
+	return !r
+	       || (r->asked && !r->asked->n_hub
+		   && r->asked->shortfall == TRAC__SHORTFALL__SHORTFALL_UNREACHABLE);
+}
+
+int attested_check_line(const struct view *v, const struct claim *claim, struct fault *f)
+{
+	Trac__Reply *r = ask(v, claim);
+	const int rc = is_unanswered(r) ? fault_set(f, FAULT_UNAVAILABLE, MESSAGE_NO_HUB) : 0;
+	unpack_free(r);
+	return rc;
+}
+
 /* The attestations that count so far. */
 struct collection {
 	unsigned count;
@@ -59,6 +75,7 @@ struct collection {
 	const struct member *objector; /* a hub that lists entries which the bundle lacks */
 	bool is_last_round;            /* until then, a hub that lags is given time to catch up */
 	Trac__Shortfall shortfall;     /* of the last round */
+	bool is_silent;                /* In that round, hubs were asked and none answered. */
 };
 
 static int collect(struct collection *c, const struct opened_bundle *b, const struct claim *claim,
@@ -98,10 +115,12 @@ static int collect_all(struct collection *c, const struct view *v, const struct 
 		c->is_last_round = !r || !r->attest->later
 				   || clock_steady_ms() + pause_ms > deadline;
 		c->shortfall = r && r->asked ? r->asked->shortfall : 0;
+		c->is_silent = is_unanswered(r);
 		for (size_t i = 0; r && rc == 0 && i < r->attest->n_attestation; i++)
 			rc = collect(c, &v->bundle, claim, &r->attest->attestation[i], f);
 		unpack_free(r);
-		if (rc < 0 || c->is_last_round || c->objector || c->count == ATTESTATIONS_MAX)
+		if (rc < 0 || c->is_last_round || c->is_silent || c->objector
+		    || c->count == ATTESTATIONS_MAX)
 			return rc;
 		usleep(pause_ms * 1000);
 	}
@@ -118,7 +137,7 @@ static bool has_forked_entry(const struct opened_bundle *b)
 }
 
 int attested_fetch(struct completeness *out, struct query *k, const struct claim *claim,
-		   unsigned attempt, struct fault *f)
+		   unsigned attempt, bool is_strict, struct fault *f)
 {
 	const struct view *v = &k->view;
 	struct collection c = { .count = 0 };
@@ -128,9 +147,19 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 	if (v->pending == 0 && !has_forked_entry(&v->bundle) && !v->bundle.message->cut
 	    && (claim->device_count || *claim->donor))
 		rc = collect_all(&c, v, claim, f);
+	else if (is_strict)
+		rc = attested_check_line(v, claim, f);
 	if (rc == 0 && c.objector && attempt < ATTESTED_LOOKUPS_MAX) {
 		usleep(attempt * 4 * PAUSE_FIRST_MS * 1000);
 		rc = 1;
+	} else if (rc == 0 && is_strict && c.objector) {
+		rc = fault_set(f, FAULT_UNAVAILABLE,
+			       "the hub %s has events about these devices that this node has not "
+			       "received. Try again when trac status shows that this node is up to "
+			       "date, or add --here",
+			       c.objector->name);
+	} else if (rc == 0 && is_strict && c.is_silent && c.count == 0) {
+		rc = fault_set(f, FAULT_UNAVAILABLE, MESSAGE_NO_HUB);
 	} else if (rc == 0 && c.objector) {
 		observer_notice(
 			_("The file lacks some events about its devices, because this node has "

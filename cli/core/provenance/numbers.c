@@ -29,7 +29,6 @@ static void judge_device(const struct view *v, unsigned life, struct number_verd
 		return;
 	verdicts_judge(&v->lives, &v->parts, life, l->cycle_count - 1, all);
 	out->broken = obligations_broken(l, l->cycle_count - 1, all);
-	out->is_below_level = device_erasure(&v->lives, &v->parts, l).is_below_level;
 	out->donor_data = donor_data(&v->parts, l, l->cycle_count - 1);
 }
 

@@ -156,7 +156,6 @@ struct number_verdict {
 	const struct part_life *part; /* NULL unless the number is that of a part */
 	enum data_state donor_data;
 	enum data_state data;
-	bool is_below_level;       /* Its wipe is weaker than its donor requires. */
 	const struct alarm *alarm; /* one that is not settled, or NULL */
 	unsigned broken;           /* the result of obligations_broken() */
 	bool is_proved;            /* All its events are signed, and on no disputed branch. */
@@ -190,10 +189,13 @@ bool view_await_signatures(const struct view *v, unsigned *pauses);
  * Asks hubs to attest the claim, and adds the attestations that count to the query. Having none is
  * not an error. Returns 1, and adds nothing, if the caller should repeat its lookup and this call;
  * attempt counts these calls from 1. After the last one, such a hub is left out with a notice.
+ * With `is_strict`, its objection is a fault, and so is a connection on which no hub answers.
  * Call completeness_clear() in any case.
  */
 int attested_fetch(struct completeness *out, struct query *k, const struct claim *claim,
-		   unsigned attempt, struct fault *f);
+		   unsigned attempt, bool is_strict, struct fault *f);
+/* Fails if the node seems to be connected, and no hub answers. */
+int attested_check_line(const struct view *v, const struct claim *claim, struct fault *f);
 
 /* --- finding a device or an event in a result --- */
 

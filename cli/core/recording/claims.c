@@ -22,8 +22,6 @@
 #include "proto/wire/unpack.h"
 #include "store/private/certificates.h"
 
-enum claim_type { CLAIM_ARRIVAL, CLAIM_ABSENCE, CLAIM_DATA, CLAIM_FATE };
-
 /* The texts are borrowed from a history. */
 struct device_claim {
 	uint64_t hash;
@@ -41,17 +39,10 @@ struct claims {
 
 /* --- the claims of a selection of devices --- */
 
-static uint64_t hash_claim(const char *device, unsigned cycle, enum claim_type type, unsigned value)
-{
-	char text[TEXT_MAX + 40];
-	snprintf(text, sizeof text, "%u %u %u %s", cycle, type, value, device);
-	return hash_text(text);
-}
-
 static void add_claim(struct claims *all, struct device_claim c, unsigned cycle,
 		      enum claim_type type, unsigned value)
 {
-	c.hash = hash_claim(c.device, cycle, type, value);
+	c.hash = claim_hash(c.device, cycle, type, value);
 	c.type = type;
 	if (ARRAY_MORE(all->at, all->count, all->room))
 		all->at[all->count++] = c;
@@ -97,6 +88,32 @@ static int compare_hashes(const void *left, const void *right)
 	return memcmp(left, right, sizeof(uint64_t));
 }
 
+static void add_clean(struct buffer *hashes, const char *device, unsigned cycle)
+{
+	uint64_t hash[CLEAN_CLAIMS];
+	claim_hash_clean(device, cycle, hash);
+	for (unsigned i = 0; i < CLEAN_CLAIMS; i++)
+		write_u64(hashes, hash[i]);
+}
+
+/* Stores the certificate. It replaces what earlier ones said about the data of its devices that are
+ * not erased. */
+static int put_certificate(struct private_db *db, const struct donation *p,
+			   const struct issued_certificate *row, struct fault *f)
+{
+	struct buffer hashes = { .max = SIZE_MAX };
+	for (const struct donor_device *d = p->device; d < p->device + p->count; d++) {
+		if (d->outcome != OUTCOME_ERASED && d->outcome != OUTCOME_NO_DISK)
+			add_clean(&hashes, d->name, d->cycle);
+	}
+	for (const struct donor_loose *disk = p->loose; disk < p->loose + p->loose_count; disk++) {
+		if (!disk->clean)
+			add_clean(&hashes, disk->part->ident.value, 0);
+	}
+	const int rc = certificates_withdraw(db, &hashes, f);
+	buffer_clear(&hashes);
+	return rc < 0 ? -1 : certificates_put(db, row, f);
+}
 int claims_store(const char *home, const struct donation *p, const struct issued_certificate *row,
 		 struct fault *f)
 {
@@ -116,7 +133,7 @@ int claims_store(const char *home, const struct donation *p, const struct issued
 		rc = private_end(db,
 				 all.has_failed || hashes.failed
 					 ? fault_set(f, FAULT_IO, "no memory")
-					 : certificates_put(db, &whole, f),
+					 : put_certificate(db, p, &whole, f),
 				 f);
 	private_close(db);
 	buffer_clear(&hashes);
@@ -264,14 +281,6 @@ static void add_certificate(struct batch *b, const struct issued_certificate *ro
 					"certificate", "detail", detail, "document", document));
 }
 
-static bool states_claim(const struct issued_certificate *row, const char *key)
-{
-	uint8_t hash[sizeof(uint64_t)];
-	return row->claims.size && hex_read(hash, sizeof hash, key) == 0
-	       && bsearch(hash, row->claims.data, row->claims.size / sizeof hash, sizeof hash,
-			  compare_hashes);
-}
-
 /* Version 1.3.0 stored no claims, so its certificates are judged by their donor and year. */
 static void match_certificate(void *search, const struct issued_certificate *row)
 {
@@ -279,7 +288,7 @@ static void match_certificate(void *search, const struct issued_certificate *row
 	json_t *all = s->lost->by_hash;
 	for (void *at = json_object_iter(all); at; at = json_object_iter_next(all, at)) {
 		const struct lost_claim c = read_lost(at);
-		if (states_claim(row, json_object_iter_key(at))) {
+		if (certificate_has_claim(row, strtoull(json_object_iter_key(at), NULL, 16))) {
 			add_certificate(
 				s->batch, row, &c,
 				N_("a signed certificate is no longer right: create a new one"));
@@ -347,11 +356,10 @@ int claims_find_documents(struct batch *b, const struct lost_claims *lost, struc
 
 bool claims_state_erased(const struct issued_certificate *row, const struct life *l, unsigned cycle)
 {
-	char key[17];
+	uint64_t hash[CLEAN_CLAIMS];
 	for (unsigned i = 0; i < l->ident_count; i++) {
-		snprintf(key, sizeof key, "%016" PRIx64,
-			 hash_claim(l->ident[i].value, cycle, CLAIM_DATA, OUTCOME_ERASED));
-		if (states_claim(row, key))
+		claim_hash_clean(l->ident[i].value, cycle, hash);
+		if (certificate_has_claim(row, hash[0]) || certificate_has_claim(row, hash[1]))
 			return true;
 	}
 	return false;

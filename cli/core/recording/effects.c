@@ -48,8 +48,8 @@ static unsigned read_device(const struct history *h, const struct life *l, const
 	unsigned facts = 1u << FACT_KNOWN;
 	facts |= (life_is_here(l) && !strcmp(l->holder, member)) << FACT_IN_STOCK;
 	facts |= is_erased(l->data) << FACT_ERASED;
-	facts |= device_erasure(&h->lives, &h->parts, l).is_below_level << FACT_BELOW_LEVEL;
-	facts |= life_is_ready(&h->lives, &h->parts, l) << FACT_READY;
+	facts |= (l->data == DATA_WEAK) << FACT_BELOW_LEVEL;
+	facts |= life_is_ready(l) << FACT_READY;
 	for (unsigned i = 0; i < h->parts.alarm_count; i++) {
 		const struct alarm *a = &h->parts.alarm[i];
 		facts |= (!a->healed && a->device == l - h->lives.life) << FACT_ALARM;

@@ -29,6 +29,7 @@ struct trial {
 	bool is_disk_open; /* The event leaves the question "which disk?" open. */
 	bool is_of_spare;  /* It is about a disk that has left the device. */
 	bool lacks_arrival;
+	bool is_donation;
 };
 
 bool kind_is_judged(const struct kind *k)
@@ -194,6 +195,7 @@ static void judge_outcome(struct trial *t, const struct life *l)
 	t->lacks_arrival = t->one->event->n_device && h->count < LOOKUP_EVENTS_MAX - 1
 			   && !(t->batch->options.is_correction && event_is_edit(t->one->event))
 			   && warnings_lacks_arrival(l, line, member, t->one->kind);
+	t->is_donation = line_is_from_donor(line) && !event_reports_missing(t->one->event);
 	t->found->misses_indicator = misses_indicator(l, t->input);
 	if (!line->is_reception && !event_reports_missing(t->one->event))
 		t->found->reason = warnings_add_still_away(w, l, (unsigned)(line - l->line), member,
@@ -275,13 +277,21 @@ static void check_departed(const struct trial *t, const struct life *before,
 		t->found->reason = status_usual_return(device);
 }
 
+static bool is_sent_to(const struct life *l, const char *member)
+{
+	bool is_refused;
+	const struct life_line *shipment = l ? life_limbo(l, &is_refused) : NULL;
+	const char *addressee = shipment ? shipment->input->event->transfer_sent->recipient : NULL;
+	return addressee && !is_refused && !strcmp(addressee, member);
+}
+
 static void judge_status(struct trial *t, const struct life *before)
 {
 	const Trac__Event *e = t->one->event;
 	const struct history *h = &t->history;
 	const char *member = t->batch->member;
 	struct warnings *w = &t->found->warnings;
-	const struct device_status device = before ? device_status(&h->lives, &h->parts, before)
+	const struct device_status device = before ? device_status(&h->lives, before)
 						   : (struct device_status){ 0 };
 	const struct warnings of_status = warnings_find(&device, member, t->one->kind,
 							e->made_available);
@@ -290,6 +300,10 @@ static void judge_status(struct trial *t, const struct life *before)
 	/* Only an arrival from a donor begins a new cycle. */
 	if (event_reports_missing(e) || event_is_from_workshop(e))
 		w->text[WARNING_ALREADY_HERE] = NULL;
+	if (t->is_donation && is_sent_to(before, member))
+		w->text[WARNING_OPEN_SHIPMENT] = N_(
+			"another workshop has sent it here: record the arrival of that shipment, "
+			"unless a donor has really brought it since");
 	if (e->body_case == TRAC__EVENT__BODY_RETURNED)
 		t->found->reason = warnings_add_reason(w, &device, e->returned->reason);
 	check_departed(t, before, &device);
@@ -301,6 +315,8 @@ static void judge_status(struct trial *t, const struct life *before)
 	check_disks(t, before);
 	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient)
 		check_addressee(t->batch, t->found, e->transfer_sent->recipient);
+	if (event_disk_recipient(e))
+		check_addressee(t->batch, t->found, event_disk_recipient(e));
 	if (!device.has_arrived && has_other_maker(&h->lives, before, e, member))
 		w->text[WARNING_OTHER_MAKER] = N_(
 			"this number is in stock under another maker. If that is the same "

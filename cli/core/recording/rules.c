@@ -42,6 +42,7 @@ static const struct {
 	[WARNING_OVER_PRICE_CAP] = { "over_price_cap", RISK },
 	[WARNING_WRONG_REASON] = { "wrong_reason", CONTRADICTION, "record returned" },
 	[WARNING_STILL_AWAY] = { "still_away", CONTRADICTION, "record returned" },
+	[WARNING_OPEN_SHIPMENT] = { "open_shipment", CONTRADICTION, "record arrived" },
 	[WARNING_REPEATED] = { "repeated", CONTRADICTION, "show" },
 	[WARNING_RESERVED] = { "reserved", CONTRADICTION, "record unreserved" },
 	[WARNING_REQUEST_MET] = { "request_met", CONTRADICTION },

@@ -30,14 +30,13 @@ static unsigned find_doubts(const struct life *l)
 	return doubts;
 }
 
-struct device_status device_status(const struct lives *all, const struct parts *parts,
-				   const struct life *l)
+struct device_status device_status(const struct lives *all, const struct life *l)
 {
 	struct device_status s = {
 		.type = l->type,
 		.state = l->state,
 		.data = l->data,
-		.erasure = device_erasure(all, parts, l),
+		.erasure = device_erasure(all, l),
 		.doubts = find_doubts(l),
 		.in_repair = l->in_repair,
 		.locks = life_locks(l, l->cycle_count),
@@ -62,7 +61,8 @@ bool status_holds_data(const struct device_status *s)
 
 bool status_holds_user_files(const struct device_status *s)
 {
-	return s->in_repair && status_holds_data(s) && s->data != DATA_FAILED;
+	return s->in_repair && status_holds_data(s) && s->data != DATA_FAILED
+	       && s->data != DATA_WEAK;
 }
 
 bool status_fits_return(const struct device_status *s, Trac__ReturnReason reason)

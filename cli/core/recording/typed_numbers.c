@@ -29,9 +29,13 @@ static const struct life *find_host(const struct history *h, const Trac__Event *
 	const struct stay *last = p && p->stay_count ? &p->stay[p->stay_count - 1] : NULL;
 	if (!last || last->to || last->device < 0 || !e->n_device)
 		return NULL;
+	/* In an exchange of disks, one removal follows the fitting of its disk. */
+	const bool is_late_removal = e->body_case == TRAC__EVENT__BODY_MEDIUM_REMOVED
+				     && last->from->event->body_case == TRAC__EVENT__BODY_UPGRADED;
 	for (const struct stay *s = p->stay; s <= last; s++) {
 		if (s->device >= 0 && is_named_by(&h->lives.life[s->device], e)
-		    && (s == last || e->time_ms < last->from->event->time_ms))
+		    && (s == last || (is_late_removal && s == last - 1)
+			|| e->time_ms < last->from->event->time_ms))
 			return NULL;
 	}
 	return &h->lives.life[last->device];

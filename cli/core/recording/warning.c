@@ -45,7 +45,7 @@ static const char *find_data_risk(const struct device_status *device)
 		return N_("wipe failed: data remain on the device");
 	if (device->data == DATA_DOUBTED)
 		return N_("the device's wipe is in doubt, so data may remain");
-	return status_holds_data(device) ? N_("never wiped") : NULL;
+	return status_holds_data(device) && device->data != DATA_WEAK ? N_("never wiped") : NULL;
 }
 
 /* Returns true if the event shows that a workshop has the device, and does not end its loss. An
@@ -92,7 +92,7 @@ struct warnings warnings_find(const struct device_status *device, const char *me
 	if (is_for_use || k->tag == TRAC__EVENT__BODY_WEEE_HANDED_OVER
 	    || k->tag == TRAC__EVENT__BODY_DISMANTLED) {
 		w.text[WARNING_NOT_ERASED] = find_data_risk(device);
-		if (device->erasure.is_below_level)
+		if (device->data == DATA_WEAK)
 			w.text[WARNING_BELOW_LEVEL] = erasure_method_advice(device->erasure.method);
 	}
 	if (is_for_use && device->locks)

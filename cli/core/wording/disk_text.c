@@ -6,6 +6,7 @@
 
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "proto/event/kind.h"
 
 static const struct {
 	const char *name, *label;
@@ -69,6 +70,9 @@ void disk_write_name(const struct life *l, const struct disk_entry *d, bool fren
 		event_day_text(d->opened->event, french, day);
 		write_format(out, d->is_fitted ? _("the disk fitted on %s") : format, day);
 	}
-	if (rank)
+	const char *type = word_label(&trac__medium_type__descriptor, d->type, french);
+	if (rank && type && d->type != TRAC__MEDIUM_TYPE__MEDIUM_OTHER)
+		write_format(out, " (%u, %s)", rank, type);
+	else if (rank)
 		write_format(out, " (%u)", rank);
 }

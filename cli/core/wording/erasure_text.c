@@ -11,9 +11,10 @@ static const struct {
 				   N_("the donor's data require a verified wipe: let the wipe tool read "
 				      "the disk back") },
 	[METHOD_PURGE] = { "purge",
-			   N_("the donor's data require a verified wipe, and a purge of any SSD: use ATA "
-			      "secure erase, NVMe format, block erase or crypto erase, and then verify "
-			      "or overwrite the disk with verification") },
+			   N_("the donor's data require a purge: use ATA secure erase, NVMe format, "
+			      "block erase or crypto erase, and then verify or overwrite the disk with "
+			      "verification. A verified overwrite is enough only for a disk that is "
+			      "recorded as a hard disk") },
 	[METHOD_ENCRYPTED_RESET] = { "encrypted_reset",
 				     N_("the donor's data require a purge: reset the device while its "
 					"storage is encrypted") },

@@ -297,14 +297,14 @@ static json_t *view_verdicts_json(const struct view *v, unsigned life)
 json_t *view_life_json(const struct view *v, unsigned life)
 {
 	const struct life *l = &v->lives.life[life];
-	const struct device_erasure erasure = device_erasure(&v->lives, &v->parts, l);
+	const struct device_erasure erasure = device_erasure(&v->lives, l);
 	return json_pack(
 		"{s:o, s:o, s:o, s:s, s:s, s:b, s:s, s:b, s:o, s:o, s:i, s:o, s:o, s:o, s:o, s:o"
 		", s:s, s:o, s:b}",
 		"identifiers", view_idents_json(l), "why_one", view_why_json(v, l), "type",
 		json_text(word_of(&trac__device_type__descriptor, l->type, false)), "state",
 		life_state_name(l->state), "data", data_state_name(l->data), "below_level",
-		erasure.is_below_level, "required_method", erasure_method_name(erasure.method),
+		l->data == DATA_WEAK, "required_method", erasure_method_name(erasure.method),
 		"in_repair", life_holds_user_files(l), "locks",
 		locks_json(life_locks(l, l->cycle_count)), "holder", json_text(l->holder), "cycles",
 		(int)l->cycle_count, "parts", view_parts_json(v, life), "unnamed_disks",

@@ -80,18 +80,6 @@ const char *device_wipe_text(const struct life_input *wipe)
 	return input_report(wipe) ? _("Wiped and verified") : _("Wiped, no report attached");
 }
 
-static bool is_below_level(const struct device_page *p, const struct disk *d)
-{
-	const struct device_erasure *e = &p->form->known.status.erasure;
-	const struct parts *all = &p->view->parts;
-	uint32_t at = p->life && e->is_below_level ? all->passage[p->life->passage].first_disk
-						   : NO_DISK;
-	while (at != NO_DISK && all->disk[at].by != d->by)
-		at = all->disk[at].next;
-	return at != NO_DISK
-	       && disk_erasure(p->life, &all->disk[at], e->sensitivity).is_below_level;
-}
-
 static const char *disk_badge(const struct device_page *p, const struct disk *d)
 {
 	const bool is_users = p->life && (p->life->in_repair || p->life->handed_back_at >= 0);
@@ -106,9 +94,8 @@ static const char *disk_badge(const struct device_page *p, const struct disk *d)
 	if (d->data == DATA_DESTROYED)
 		return ui_badge(UI_OK, ICON("shield-fill-check"), _("Destroyed"));
 	if (!data_is_gone(d->data))
-		return ui_badge(UI_RISK, "", _("To wipe"));
-	if (is_below_level(p, d))
-		return ui_badge(UI_RISK, "", _("Wipe too weak"));
+		return ui_badge(UI_RISK, "",
+				d->data == DATA_WEAK ? _("Wipe too weak") : _("To wipe"));
 	return ui_badge(UI_OK, ICON("shield-fill-check"),
 			d->by ? device_wipe_text(d->by->input) : _("New, without data"));
 }

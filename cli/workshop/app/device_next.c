@@ -135,7 +135,7 @@ static bool write_again(struct visit *v, const struct selection *a)
 	if (!a->device->known.is_new || a->device->known.is_loose)
 		return false;
 	activity_find(&all, ACTIONS_OF_WORKER, visit_who(v), 1, &ignored);
-	const struct activity_entry *last = all.count ? all.at : NULL;
+	struct activity_entry *last = all.count ? all.at : NULL;
 	const bool is_offered = last && last->action == ACTION_RECEIVED && !last->is_corrected
 				&& has_one_type(&last->devices)
 				&& fields_value(&last->answers, "donor_type")
@@ -143,6 +143,8 @@ static bool write_again(struct visit *v, const struct selection *a)
 	if (is_offered) {
 		struct buffer *text = text_new();
 		char name[DONOR_NAME_SIZE];
+		fields_drop(&last->answers,
+			    ANSWER_DISK_COUNT); /* Somebody must look at each device. */
 		action_describe_again(last, all.home, v->page.french, text);
 		begin_record(v, a, action_get(last->action), foreign(text_end(text)), "");
 		for (unsigned i = 0; i < last->answers.count; i++)

@@ -98,7 +98,7 @@ static bool must_be_wiped(const struct form *s)
 {
 	const struct form_known *k = &s->known;
 	return !k->is_new && !device_has_left(s) && k->status.state != STATE_ANNOUNCED
-	       && action_needs_wipe(k) && !status_holds_user_files(&k->status);
+	       && status_holds_data(&k->status) && !status_holds_user_files(&k->status);
 }
 
 static const char *stage_badge(const struct form *s)
@@ -121,8 +121,8 @@ static const char *stage_badge(const struct form *s)
 		return ui_badge(UI_PLAIN, ICON("geo-alt"), _("At another workshop"));
 	if (!k->status.has_arrived)
 		return ui_badge(UI_WARN, "", _("Not received"));
-	if (k->status.in_repair || k->status.locks || k->status.broken || action_needs_wipe(k)
-	    || k->status.doubts)
+	if (k->status.in_repair || k->status.locks || k->status.broken
+	    || status_holds_data(&k->status) || k->status.doubts)
 		return "";
 	if (k->status.is_ready)
 		return ui_badge(UI_OK, "", _("Ready"));
@@ -147,7 +147,7 @@ const char *device_badges(const struct form *s, unsigned most)
 	const bool is_here = !device_has_left(s), has_failed = k->status.data == DATA_FAILED;
 	const bool is_doubted = k->status.data == DATA_DOUBTED || k->status.doubts;
 	const bool is_clean = is_here && !is_doubted && !k->status.in_repair
-			      && !action_needs_wipe(k);
+			      && !status_holds_data(&k->status);
 	const char *const badge[] = {
 		has_failed ? ui_badge(UI_RISK UI_LOUD, "", _("Wipe failed")) : "",
 		k->status.in_repair ? ui_badge(UI_OWNED, "", _("In after-sales")) : "",
@@ -234,7 +234,7 @@ static unsigned usual_stages(const struct device_page *p, struct stage *out)
 	const struct form_known *k = &p->form->known;
 	const struct life_input *came = *l->holder ? life_arrival(l, l->holder) : NULL;
 	const struct life_input *wiped = find_valid_wipe(l);
-	const bool is_clean = !device_may_hold_data(l->data, l->type) && !action_needs_wipe(k);
+	const bool is_clean = !device_may_hold_data(l->data, l->type);
 	const bool has_left = device_has_left(p->form),
 		   works = k->status.is_tested && !k->status.broken;
 	unsigned n = 0;
@@ -296,6 +296,10 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 		ui_note(v, UI_RISK UI_LOUD, _("Contains a disk without a recorded wipe"),
 			_("The disk comes from another device. Wipe the disk, and record the "
 			  "wipe."));
+	else if (a->is_weak)
+		ui_note(v, UI_RISK UI_LOUD, _("Left with a wipe that is too weak"),
+			_("The donor's data require a stronger wipe. Get the device back and "
+			  "wipe it, or inform the donor."));
 	else
 		ui_note(v, UI_RISK UI_LOUD, _("Left without a recorded wipe"),
 			a->after_sales ? _("This device was here for a repair. If it went back to "
@@ -309,10 +313,10 @@ static void write_alarm(struct visit *v, const struct device_page *p)
 static void write_required_method(struct visit *v, const struct form *s)
 {
 	const struct device_erasure *e = &s->known.status.erasure;
-	if (must_be_wiped(s) && (e->method || e->is_below_level))
-		ui_note(v, e->is_below_level ? UI_RISK : "",
-			e->is_below_level ? _("The recorded wipe is not enough:")
-					  : _("Before you wipe it:"),
+	const bool is_weak = s->known.status.data == DATA_WEAK;
+	if (must_be_wiped(s) && e->method)
+		ui_note(v, is_weak ? UI_RISK : "",
+			is_weak ? _("The recorded wipe is not enough:") : _("Before you wipe it:"),
 			ui_text("%s.", _(erasure_method_advice(e->method))));
 }
 

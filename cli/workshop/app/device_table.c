@@ -60,10 +60,10 @@ static void read_work(const struct life *l, struct row *r)
 		 life_is_tested(l) ? _("To declare") : _("To test"));
 }
 
-static void read_step_here(const struct view *v, const struct life *l, struct row *r)
+static void read_step_here(const struct life *l, struct row *r)
 {
 	const bool is_locked = life_locks(l, l->cycle_count) != 0;
-	const enum device_step step = life_step(&v->lives, &v->parts, l);
+	const enum device_step step = life_step(l);
 	if (l->data == DATA_FAILED)
 		set_step(r, UI_RISK UI_LOUD, "", _("Wipe failed"));
 	else if (step == STEP_WIPE)
@@ -225,7 +225,7 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 	snprintf(r->place, sizeof r->place, "%s", place ? place : "");
 	read_date(k, l, is_here, r);
 	if (is_here)
-		read_step_here(&k->query.view, l, r);
+		read_step_here(l, r);
 	else
 		read_step_away(k, l, given, r);
 	return 0;

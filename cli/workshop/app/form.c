@@ -265,7 +265,12 @@ static bool is_aside(const struct act_form *f, const struct form_question *opene
 {
 	const char *field = opened->step.field;
 	const bool is_announced = !strcmp(field, "donor_type") && f->s->known.place.donor_type;
-	return !f->s->changes_disk && !is_needed(f->s, opened)
+	/* The type of a disk decides whether a verified overwrite is enough for personal data. */
+	for (unsigned i = 0; !strcmp(field, "medium.type") && i < f->act->count; i++) {
+		if (f->act->device[i].known.status.erasure.method == METHOD_PURGE)
+			return false;
+	}
+	return !f->s->changes_disk && !f->s->finds_disk && !is_needed(f->s, opened)
 	       && (!action_describes_field(field) || !strcmp(field, "lot")
 		   || !strcmp(field, "sensitivity") || is_announced);
 }

@@ -59,7 +59,8 @@ int tray_sending(struct visit *v, struct fault *f)
 /* Keeps the answers that the next devices of the same pallet share. */
 static void keep_reception(const struct visit *v, struct tray *mine)
 {
-	static const char *const own[] = { "maker", "model", "asset_tag", ANSWER_CONFIRMED };
+	static const char *const own[] = { "maker", "model", "asset_tag", ANSWER_DISK_COUNT,
+					   ANSWER_CONFIRMED };
 	struct fault ignored; /* The donor is then asked for again. */
 	if (form_answers(v, &mine->answers, &ignored) < 0)
 		return;

@@ -13,7 +13,7 @@
 #define STATES_BYTES_MAX 65536
 /* What a state in an inventory must not smooth over. */
 #define UNSETTLED (TROUBLE_LEFT | TROUBLE_UNKNOWN | TROUBLE_FAILED | TROUBLE_DOUBT | TROUBLE_LOST \
-		   | TROUBLE_ABSENT | TROUBLE_BACK)
+		   | TROUBLE_ABSENT | TROUBLE_BACK | TROUBLE_LEVEL)
 
 static const char *const fate_word[GLPI_FATES] = { "workshop", "given", "waste", "sent_back" };
 

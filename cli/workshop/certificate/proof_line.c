@@ -173,6 +173,8 @@ static void say_how(const struct donor_disk *d, unsigned count, bool fr, char ou
 						  "all destroyed on %s (%s)", count), day, how);
 	else if (d->data == DATA_FAILED)
 		snprintf(out, HOW_ROOM, "%s", _("ERASURE FAILED"));
+	else if (d->data == DATA_WEAK)
+		snprintf(out, HOW_ROOM, _("WIPE TOO WEAK, on %s (%s)"), day, how);
 	else if (d->data == DATA_TO_ERASE)
 		snprintf(out, HOW_ROOM, "%s", _("NO RECORDED WIPE"));
 	else if (d->is_back)
@@ -217,7 +219,7 @@ static void put_group(const struct donor_disks *all, unsigned first, bool *told,
 
 static bool has_data(const struct donor_disk *d)
 {
-	return d->data == DATA_FAILED || d->data == DATA_TO_ERASE;
+	return data_is_left(d->data);
 }
 
 /* Those with data on them come first. */
@@ -225,7 +227,7 @@ static void put_disks(const struct donation *p, const struct donor_device *d, bo
 		      struct buffer *out)
 {
 	struct donor_disks disks;
-	bool told[DONOR_DISKS_MAX] = { false };
+	bool told[DEVICE_DISKS_MAX] = { false };
 	donor_disks(p, d, &disks);
 	for (unsigned i = 0; i < disks.count; i++) {
 		if (!told[i] && has_data(&disks.item[i]))

@@ -222,7 +222,7 @@ static const char *trouble_label(const struct donation *p, unsigned t, unsigned 
 /* Names the disks whose erasure failed; no more than a few of a server. */
 static void put_failed(const struct donation *p, const struct donor_device *d, struct buffer *out)
 {
-	const char *said[DONOR_DISKS_MAX];
+	const char *said[DEVICE_DISKS_MAX];
 	struct donor_disks disks;
 	unsigned count = 0;
 	donor_disks(p, d, &disks);

@@ -195,7 +195,7 @@ static void note_issued(const struct proof_work *w)
 	const struct choice_request *asked = &w->request->devices;
 	const struct donor_choice *choice = &w->choice.choice;
 	const char *named = asked->donor ? asked->donor : w->proof.only_donor;
-	char selection[TEXT_MAX + 20], why[FAULT_TEXT_MAX];
+	char selection[SELECTION_SIZE], why[FAULT_TEXT_MAX];
 	struct donor donor = { 0 };
 	struct fault f;
 	if (named && donor_find(w->home, named, &donor, &f) < 0)

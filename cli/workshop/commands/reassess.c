@@ -1,7 +1,10 @@
 /* trac reassess: lists the devices that no longer count as erased, with their donors. */
+#include <errno.h>
 #include <fcntl.h>
+#include <string.h>
 #include <unistd.h>
 
+#include "cli/core/client/client.h"
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
@@ -19,6 +22,7 @@
 #include "proto/donation/donation.h"
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"
+#include "proto/wire/unpack.h"
 #include "store/home/saved.h"
 #include "store/private/certificates.h"
 
@@ -28,6 +32,8 @@ struct cause {
 
 static const struct cause causes[] = {
 	[LOST_SEEN_AGAIN] = { "seen_again", N_("seen again after it left the workshop") },
+	[LOST_USED_AGAIN] = { "used_again", N_("somebody may have used it since its wipe") },
+	[LOST_BELOW_LEVEL] = { "below_level", N_("its wipe is too weak for the donor's data") },
 	[LOST_DISK_MOVED] = { "disk_moved", N_("a disk is not accounted for") },
 	[LOST_AMBIGUOUS] = { "ambiguous_disk", N_("a record may be about another disk") },
 	[LOST_ORIGIN_UNKNOWN] = { "origin_unknown", N_("a disk that may hold old data was "
@@ -39,8 +45,8 @@ static const struct cause causes[] = {
 	[LOST_FAILED] = { "failed", N_("an erasure failed") },
 };
 
-static const struct cause weak_wipe = { "below_level",
-					N_("its wipe is too weak for the donor's data") };
+static const struct cause certified = { "certified",
+					N_("only a certificate says that it is erased") };
 
 struct listing {
 	const char *home;
@@ -96,9 +102,12 @@ static void add_row(struct listing *list, const struct life *l, unsigned cycle,
 		arrival ? event_zone(arrival) : 0);
 	row_word(r, "state", _("NOW"), life_state_name(fate), life_state_label(fate, r->french));
 	row_text(r, "cause", _("WHY"), r->list ? cause->name : _(cause->label));
-	row_json(r, "affects_certificate", json_boolean(cause != &causes[LOST_SEEN_AGAIN]));
+	const bool affects_certificate = json_array_size(certificates)
+					 || (cause != &causes[LOST_SEEN_AGAIN]
+					     && cause != &causes[LOST_USED_AGAIN]);
+	row_json(r, "affects_certificate", json_boolean(affects_certificate));
 	row_json(r, "certificates", certificates);
-	list->certificates += cause != &causes[LOST_SEEN_AGAIN];
+	list->certificates += affects_certificate;
 }
 
 static void add_edit(struct rows *r, const struct life *l)
@@ -153,15 +162,11 @@ static int print_phones(struct context *c, struct rows *phones, struct fault *f)
 static const struct cause *find_cause(const struct view *v, unsigned life, unsigned cycle,
 				      bool has_wrong_certificate)
 {
-	struct verdict verdict[RULE_COUNT];
 	const enum lost_erasure lost = reassess_cycle(&v->history, life, cycle,
 						      has_wrong_certificate);
 	if (lost != LOST_NOTHING)
 		return &causes[lost];
-	if (!has_wrong_certificate)
-		return NULL;
-	verdicts_judge(&v->lives, &v->parts, life, cycle, verdict);
-	return verdict[RULE_DONOR_ERASURE].truth == FALSE_ ? &weak_wipe : NULL;
+	return has_wrong_certificate ? &certified : NULL;
 }
 
 static int take_device(void *ctx, const struct export_row *row, struct fault *f)
@@ -215,6 +220,10 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 		fputs(_("If a listed donor has already received a certificate, make a new one with "
 			"trac certificate.\n"),
 		      c->out);
+	if (list->wrong.used)
+		fputs(_("If you have informed the donors in another way, run: trac reassess "
+			"--acknowledge\n"),
+		      c->out);
 	fputs(_("Earlier versions of tracd did not record every disk and every failure in a wipe "
 		"report.\n"
 		"To add the missing ones from the stored reports, run: trac import --again\n"),
@@ -222,17 +231,33 @@ static int print_text(struct context *c, struct listing *list, struct fault *f)
 	return 0;
 }
 
+static int create_marker(const char *home, const char *name, struct fault *f)
+{
+	char path[PATH_MAX];
+	const int fd = home_path(home, name, path)
+			       ? open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0660)
+			       : -1;
+	return fd < 0 ? fault_set(f, FAULT_IO, "cannot create %s: %s", name, strerror(errno))
+		      : close(fd);
+}
+
 static void dismiss_reminder(const char *home)
 {
 	char path[PATH_MAX];
-	if (!home_path(home, REASSESS_DUE, path) || access(path, F_OK) < 0
-	    || !home_path(home, REASSESS_DONE, path))
-		return;
-	const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0660);
-	if (fd >= 0)
-		close(fd);
+	if (home_path(home, REASSESS_DUE, path) && access(path, F_OK) == 0)
+		create_marker(home, REASSESS_DONE, &(struct fault){ 0 });
 }
 
+/* tracd checks its alerts before it reports its status. */
+static int acknowledge(const char *home, struct fault *f)
+{
+	if (create_marker(home, CERTIFICATES_ACKNOWLEDGED, f) < 0)
+		return -1;
+	Trac__Reply *reply = client_ask_plain(home, TRAC__REQUEST__BODY_STATUS,
+					      TRAC__REPLY__BODY_STATUS, f);
+	unpack_free(reply);
+	return reply ? 0 : -1;
+}
 static void discard_rows(struct rows *r)
 {
 	json_decref(r->list);
@@ -241,13 +266,16 @@ static void discard_rows(struct rows *r)
 
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
-	char member[MEMBER_NAME_MAX + 1];
+	struct member self;
+	if (home_member_read(c->home, &self, f) < 0)
+		return -1;
 	const struct export_choice choice = { .home = c->home,
 					      .is_quiet = c->quiet,
-					      .member = member };
+					      .member = self.role == TRAC__ROLE__WORKSHOP
+								? self.name
+								: NULL };
 	struct listing list = { .home = c->home, .wrong.max = SIZE_MAX };
 	list.db = private_open(c->home, PRIVATE_READ, f);
-	home_member(c->home, member);
 	rows_start(&list.rows, c, a);
 	rows_start(&list.edits, c, a);
 	rows_start(&list.phones, c, a);
@@ -278,11 +306,12 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	buffer_clear(&list.wrong);
 	if (rc == 0)
 		dismiss_reminder(c->home);
-	return rc;
+	return rc == 0 && given(a, "acknowledge") ? acknowledge(c->home, f) : rc;
 }
 
 static const struct option_row option[] = {
 	ROWS_CSV_OPTION,
+	{ "acknowledge", 0, NULL, false, N_("end the alert about certificates that are wrong") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -307,8 +336,8 @@ const struct verb verb_reassess = {
 		" \"arrived\": time, \"state\", \"affects_certificate\": bool,\n"
 		" \"certificates\": [{\"created\": time, \"donor\", \"year\"}],\n"
 		" \"cause\": \"failed\", \"other_disk\", \"before_arrival\", \"origin_unknown\",\n"
-		"   \"not_keeper\", \"ambiguous_disk\", \"disk_moved\", \"seen_again\" or\n"
-		"   \"below_level\"}],\n"
+		"   \"not_keeper\", \"ambiguous_disk\", \"disk_moved\", \"seen_again\",\n"
+		"   \"used_again\", \"below_level\" or \"certified\"}],\n"
 		" \"edits\": [{\"device\", \"old_serial\", \"state\"}],\n"
 		" \"phones\": [{\"device\", \"serial\", \"state\", \"data\"}]}",
 	.option = option,

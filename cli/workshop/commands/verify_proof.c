@@ -148,9 +148,26 @@ static void say_proved(const struct context *c, const struct verified_certificat
 			     "signed the certificate entered this number by hand"));
 }
 
+static void say_contradicted(const struct context *c, const json_t *devices)
+{
+	struct buffer text = { .max = SIZE_MAX };
+	if (!json_array_size(devices))
+		return;
+	write_format(&text, "%s",
+		     _("However, later events CONTRADICT it. Ask for a new certificate. These devices "
+		       "no longer count as erased:"));
+	for (size_t i = 0; i < json_array_size(devices); i++)
+		write_format(&text, "%s %s", i ? "," : "",
+			     safe(json_string_value(json_array_get(devices, i))));
+	fputs(ink(c->out, INK_ALARM), c->out);
+	said_print(c->out, "", text_end(&text));
+	fprintf(c->out, "%s\n", ink(c->out, INK_PLAIN));
+	buffer_clear(&text);
+}
+
 /* sure: every event is proved. */
 static int verify_print(const struct context *c, const struct verified_certificate *k, bool sure,
-			struct fault *f)
+			json_t *contradicted, struct fault *f)
 {
 	char donor[SAID_ROOM], text[SAID_ROOM], day[TIME_TEXT];
 	struct civil made;
@@ -160,7 +177,7 @@ static int verify_print(const struct context *c, const struct verified_certifica
 		return json_print(
 			c->out,
 			json_pack(
-				"{s:s, s:s, s:i, s:s, s:s, s:i, s:i, s:i, s:i, s:i, s:i, s:s, s:i, s:o}",
+				"{s:s, s:s, s:i, s:s, s:s, s:i, s:i, s:i, s:i, s:i, s:i, s:s, s:i, s:o, s:O}",
 				"signed_by", k->attest->origin, "donor", k->attest->donor, "year",
 				(int)k->attest->year, "made", k->attest->made, "network",
 				registry_network(v->bundle.registry), "proved", (int)v->proved,
@@ -169,7 +186,7 @@ static int verify_print(const struct context *c, const struct verified_certifica
 				(int)k->donation->total.distributed, "reused",
 				(int)k->donation->total.reused, "pages", pages[k->match], "erased",
 				(int)verify_say_erased(c, &v->bundle), "attestation",
-				attested_json(k->attested)),
+				attested_json(k->attested), "contradicted", contradicted),
 			f);
 	}
 	const char *answer = _("This certificate is genuine: its statements about the devices "
@@ -188,6 +205,7 @@ static int verify_print(const struct context *c, const struct verified_certifica
 	fputs(ink(c->out, colour), c->out);
 	said_print(c->out, "", answer);
 	fprintf(c->out, "%s\n", ink(c->out, INK_PLAIN));
+	say_contradicted(c, contradicted);
 	/* A list without a donor's number is signed with its length in place of the donor. */
 	const char *named = k->attest->donor;
 	const bool is_list = strcmp(named + strspn(named, "0123456789"), " devices") == 0;
@@ -217,7 +235,10 @@ static int answer(const struct context *c, const struct verified_certificate *k,
 {
 	struct fault doubt;
 	const bool sure = defect_refuse(k->view, k->attested, k->member, bundle, &doubt) == 0;
-	if (verify_print(c, k, sure, f) < 0)
+	json_t *contradicted = certificate_find_contradicted(c->home, k);
+	const int rc = verify_print(c, k, sure, contradicted, f);
+	json_decref(contradicted);
+	if (rc < 0)
 		return -1;
 	if (!sure)
 		*f = doubt;

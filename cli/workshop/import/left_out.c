@@ -1,4 +1,6 @@
 /* Lists the storage that the files of an import name and that is not recorded, with the reason. */
+#include <fnmatch.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/core/output/json.h"
@@ -60,6 +62,27 @@ static struct report *find_wipe_log(const struct files *l, const char *path)
 	return found;
 }
 
+/* A kernel log without a UUID may be about any machine of its folder that shows no NVMe disk. */
+static void question_wipes_beside(struct files *l, const char *path)
+{
+	const size_t folder = (size_t)(strrchr(path, '/') + 1 - path);
+	if (fnmatch("*uuid*", path + folder, FNM_CASEFOLD) == 0)
+		return;
+	for (struct import_file *file = l->at; file < l->at + l->count; file++) {
+		struct report *r = &file->found;
+		if (!r->is_wipe_log || has_nvme_disk(r) || strncmp(file->path, path, folder) != 0)
+			continue;
+		for (struct report_wipe *e = r->wipe; e < r->wipe + r->wipe_count; e++) {
+			if (e->result != TRAC__OUTCOME__SUCCESS)
+				continue;
+			snprintf(e->remark, sizeof e->remark, "%s",
+				 _("NOT WIPED: RAID mode may hide an NVMe disk of this computer"));
+			e->remark_hash = file->hash;
+			e->is_remark_open = true;
+		}
+	}
+}
+
 int hidden_disks_add(struct import *i, struct fault *f)
 {
 	for (unsigned k = 0; k < i->files.raid_logs.count; k++) {
@@ -68,6 +91,8 @@ int hidden_disks_add(struct import *i, struct fault *f)
 		struct report_disk disk = { .name = "NVMe", .is_excluded = true };
 		if (log && has_nvme_disk(log))
 			continue;
+		if (!log)
+			question_wipes_beside(&i->files, kernel_log.path);
 		found_wire(&disk, "nvme");
 		if (log && !report_add_disk(log, &disk, f))
 			return -1;

@@ -139,12 +139,13 @@ import json, sys
 pcs = {pc["id"] - 1000: pc for pc in json.load(open(sys.argv[1]))["Computer"]}
 assert len(pcs) == 120, len(pcs)
 kept = {30: "NOT ARRIVED", 31: "NOT ARRIVED", 61: "NOT ARRIVED", 51: "ERASURE FAILED", 52: "lost or stolen, March 2026"}
+kept |= dict.fromkeys((12, 50), "ERASURE BELOW REQUIRED LEVEL")
 for n, pc in pcs.items():
     end = kept.get(n) or ("note BSD-20260312-ABCDEFGHJ" if n == 53 else "donation, April 2026")
     assert pc["states_id"] == (3 if n in kept else 11 if n == 53 else 10), pc
     assert pc["comment"].startswith("bureau\ntracd alpha/") and end in pc["comment"], pc
     assert pc["serial"] and pc["otherserial"] == f"INV-{n:04}" or n == 40, pc
-assert all("ERASURE BELOW REQUIRED LEVEL" in pcs[n]["comment"] for n in (12, 50)), pcs[12]
+assert "WITHOUT A RECORDED WIPE" not in pcs[50]["comment"], pcs[50]
 PY
 
 say "by the interface of GLPI each of the 120 rows gets its true end"

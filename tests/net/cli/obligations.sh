@@ -66,7 +66,7 @@ printf '%b' '\xef\xbb\xbfpf3aaa01\r\n\r\n PF3AAA02 \r\nZZ9999999\n' \
 	'DPF3AAA01\nPF3AAA03\nPF3AAA00\nPF3AAA01' |
 	trac alpha show - --json >"$WORK/out" 2>/dev/null || status=$?
 [ "$status $(head -1 <(verdicts <"$WORK/out"))" = \
-	'1 erased rule_broken not_found erased rule_broken ambiguous erased' ] ||
+	'1 erased rule_broken not_found erased alarm ambiguous erased' ] ||
 	fail "$status $(cat "$WORK/out")"
 exits 0 trac alpha show PF3AAA01 PF3AAA02
 prints 'PF3AAA02 .*NOT MET' trac alpha show PF3AAA01 PF3AAA02 || fail "the table hides the breach"

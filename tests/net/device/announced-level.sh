@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The stock and I28 read the sensitivity in the announcement of one device, of a list or of a lot,
 # whenever it is recorded or corrected, and also if release 1.2.0 recorded it. So do the warnings.
-# No other indicator changes.
+# The arrivals stay the same.
 # area: device
 # cost: light
 set -euo pipefail
@@ -28,9 +28,9 @@ are_ready() {
 			recipient_type=final_user public=low_income department=31
 	done <"$WORK/stock"
 }
-# Prints indicators that do not depend on readiness, by the type that the announcements state.
+# Prints the arrivals, by the type that the announcements state.
 others() {
-	trac $node indicators I01 I02 I03 --by month,type --json |
+	trac $node indicators I01 --by month,type --json |
 		jq -c '.figures[] | [.id, .group, .numerator]'
 }
 
@@ -50,10 +50,11 @@ are_ready 3
 correct undo
 are_ready 1
 
-say "the announcement of one device changes no other indicator either"
+say "the announcement of one device changes no arrival either"
 announce_one CND3333CCC
 are_ready 0
-others | diff "$WORK/before" - || fail "other indicators have changed"
+indicator_is shop I02 0
+others | diff "$WORK/before" - || fail "the arrivals have changed"
 
 say "an arrival keeps nothing of an announcement that is undone"
 announce_one PF4444DDDD id=one

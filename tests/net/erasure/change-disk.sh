@@ -83,6 +83,6 @@ on 03 disk_changed destination=to_stock part=used
 assert_json '.warnings[0].code == "ambiguous_disk"' trac lac record data_erased serial=$PC \
 	maker=HP date=2026-03-04 medium.type=other "${WIPE[@]}" --json
 facts_are to_erase to_erase
-read -ra edit < <(trac lac show $PC | grep -o 'edit lac/[0-9]* medium.entry=[0-9a-f]*')
+read -ra edit < <(trac lac show $PC | grep -o 'edit lac/[0-9]* disk=fitted[0-9-]*')
 trac lac "${edit[@]}"
 facts_are erased to_erase

@@ -32,8 +32,8 @@ say "the only edit that is offered is not presented as the right answer"
 says 'If it was another disk, do not run this command' trac lac show $SAME_DAY
 
 say "one answer repairs a device"
-for serial in $SWAPPED $SAME_DAY $REPORTED; do answer "$serial" medium.original; done
-answer $LATE_DISK medium.type=hdd
+for serial in $SWAPPED $SAME_DAY $REPORTED; do answer "$serial" disk=original; done
+answer $LATE_DISK "hard disk)"
 lists $TWO_DISKS $UNWIPED
 
 say "the rest of a wipe with a report still cannot be edited"
@@ -43,10 +43,10 @@ exits 65 trac lac edit "$wipe" medium.original=yes medium.type=ssd
 grep -q 'cannot be edited' "$WORK/err" "$WORK/out" || fail "the edit has another error"
 
 say "two ambiguous wipes need two answers, and a device that was not erased stays listed"
-answer $TWO_DISKS entry_position=1
-answer $UNWIPED medium.entry
+answer $TWO_DISKS disk=original-1
+answer $UNWIPED disk=fitted
 lists $TWO_DISKS $UNWIPED
-answer $TWO_DISKS medium.entry
+answer $TWO_DISKS disk=original-2
 lists $UNWIPED
 settle
 assert_json '.erased == 5' certificate lac $SWAPPED $SAME_DAY $LATE_DISK $TWO_DISKS $REPORTED

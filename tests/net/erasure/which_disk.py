@@ -186,7 +186,7 @@ def check_moved_disk(shop):
                 {'kind': 'data_erased', 'serial': '5CG1000007', 'medium.type': 'other',
                  'result': 'success', 'date': '2026-03-04'})
     shown = shop.trac('show', '5CG1000006')
-    shop.trac(*re.search(r'trac (edit \S+ medium.serial=WD88000001)', shown)[1].split())
+    shop.trac(*re.search(r'trac (edit \S+ disk=WD88000001)', shown)[1].split())
     assert donor_data(shop, '5CG1000006') == 'erased'
 
 

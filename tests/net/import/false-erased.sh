@@ -72,6 +72,15 @@ erased 5CG8308AAA false
 log 5CG8308AAA 4 "$(sata 8)" "$(nvme 8)" "$(sanitize sda)" "$(sanitize nvme0)" >/dev/null
 erased 5CG8308AAA true
 
+say "without the machine's UUID, the wipes beside that kernel log wait for an answer"
+mv "$WORK"/usb/dmesg_* "$WORK/usb/dmesg.txt"
+arrive 5CG8351AAA 1 -q
+exits 65 log 5CG8351AAA 3 "$(sata 1)" "$(sanitize sda)"
+erased 5CG8351AAA false
+item=$(trac shop review --json | jq -r '.items[] | select(tostring | contains("RAID mode")).number')
+trac shop review --accept "$item" </dev/null
+erased 5CG8351AAA true
+
 say "types, donors and disks in a list of arrivals"
 map kind=received donor_type=company "date=$(day 1)"
 disks='Type disque 1;taille disque 1;Type disque 2'

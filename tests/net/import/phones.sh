@@ -53,7 +53,8 @@ trac alpha record -q unlocked "imei=$(imei 5)" date=2025-03-04
 } >"$WORK/resets.csv"
 says "not wiped or reset yet: 1" trac alpha import "$WORK/resets.csv" </dev/null
 DAY=2025-03-08 says "already received on another day" receive --donor 21310395500018 "$WORK/list.csv"
-data_is alpha "$(imei 1)" erased
+data_is alpha "$(imei 1)" below_level
+data_is alpha "$(imei 5)" erased
 data_is alpha "$(imei 2)" unknown
 data_is alpha "$(imei 3)" failed
 assert_json '.devices[0].locks == []' trac alpha show --json "$(imei 5)"
@@ -62,13 +63,13 @@ says "reset it" trac alpha show "$(imei 2)"
 say "a phone has one storage, and its SD card is not that storage"
 says "memory card" report Successful "Internal memory" "imei=$(imei 4)" serial=R58TST804AB \
 	manufacturer=Samsung
-data_is alpha "$(imei 3)" erased
+data_is alpha "$(imei 3)" below_level
 report Successful "SD card" "imei=$(imei 2)" mdm_status=Locked >/dev/null 2>&1
 data_is alpha "$(imei 2)" to_erase
 assert_json '.devices[0].locks == ["mdm"]' trac alpha show --json "$(imei 2)"
 trac alpha record -q data_erased "imei=$(imei 2)" medium.type=emmc "medium.serial=IMEI:$(imei 2)" \
 	technique=factory_reset result=success date=2025-03-11
-data_is alpha "$(imei 2)" erased
+data_is alpha "$(imei 2)" below_level
 in_stock 6
 
 say "only the destruction of a key purges a phone"
@@ -80,6 +81,7 @@ purge_is 1 false
 purge_is 5 true
 STANDARD="Cryptographic erasure" report Successful device "imei=$(imei 1)" >/dev/null
 purge_is 1 true
+data_is alpha "$(imei 1)" erased
 
 say "the certificate has the IMEIs of a phone with a serial number"
 trac alpha certificate --donor 21310395500018 --year 2025 --here -o "$WORK/papers" \

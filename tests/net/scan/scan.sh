@@ -411,7 +411,7 @@ trac alpha show 5CG8300AEC >"$WORK/out"
 said 'May be called "refurbished": yes'
 
 say "a disk by itself is no computer"
-typed WX12A3456789 '' 1 1 hdd "${wiped[@]}" WX12A3456789 '' WX12A3456788 '' = full success quit
+typed WX12A3456789 '' 1 1 hdd "${wiped[@]}" WX12A3456789 '' WX12A3456788 '' = hdd full success quit
 said '1.disk.on.its.own, 2.computer'
 said 'Type 1 or 2'
 said 'Record: data erased (WX12A3456789, hard disk'

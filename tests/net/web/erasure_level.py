@@ -12,7 +12,7 @@ DONOR = '12345678200010'
 FROM = {'kind': 'received', 'origin': 'external', 'donor_type': 'company', 'donor': DONOR,
         'maker': 'HP', 'device_type': 'laptop'}
 GIFT = {'recipient_type': 'final_user', 'public': 'everyone'}
-PURGE = 'a purge of any SSD'
+PURGE = 'data require a purge'
 
 
 def wipe(serial, **fields):
@@ -121,9 +121,10 @@ def check_phones(shop):
     expect('while its storage is encrypted', page(shop, android))
     assert not shop.act(android, 'reset', result='success', encrypted='yes')
     assert is_ready(shop, android)
+    # A further reset does not undo the purge.
     for answer in 'no', 'yes':
         shop.trac('record', 'reset', android, 'result=success', 'encrypted=' + answer)
-        assert is_ready(shop, android) == (answer == 'yes')
+        assert is_ready(shop, android)
     check_counts(shop, 4)
 
 
@@ -157,7 +158,7 @@ def check_announced_lot(shop):
     assert is_ready(shop, lot[1])
     check_counts(shop, 5)
     assert not shop.act(lot[0], 'given', confirmed='below_level', **GIFT)
-    assert not json.loads(shop.trac('alarms', '--json'))['alarms']
+    assert len(json.loads(shop.output('alarms', '--json').stdout)['alarms']) == 1
 
 
 def check_edits(shop):

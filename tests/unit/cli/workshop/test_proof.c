@@ -60,7 +60,7 @@ static void all_disks_are_told(void **state)
 	stop(&w);
 	start(&w);
 	receive(&w, "AAAA0001", "DISK0001");
-	for (unsigned i = 1; i <= DONOR_DISKS_MAX + 1; i++)
+	for (unsigned i = 1; i <= DEVICE_DISKS_MAX + 1; i++)
 		erase(&w, i, "success");
 	look(&w);
 	collect(&w, SIRET, 2025, &p);

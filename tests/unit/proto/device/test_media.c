@@ -72,7 +72,7 @@ static void too_many_disks_are_to_be_erased(void **state)
 	(void)state;
 	struct story *s = story_begin();
 	story_tell(s, "envie", "received", LAPTOP "origin=external donor_type=state");
-	for (int i = 0; i < 70; i++) {
+	for (int i = 0; i < DEVICE_DISKS_MAX + 6; i++) {
 		char pairs[300];
 		snprintf(pairs, sizeof pairs, LAPTOP "medium=DISK%04d:hdd level=clear tool=nwipe "
 			 "technique=overwrite verification=full result=success", i);

@@ -129,13 +129,13 @@ static const struct row comes_back[] = {
 	{ SOLD_CLEAN LEAVES(ON("21")), DATA_TO_ERASE, 1, false, true },
 	{ SOLD_CLEAN WIPES(SSD, ON("20")) LEAVES(ON("21")), DATA_ERASED, 0, true, true },
 	{ SOLD_CLEAN RETURNS("delivery_error", ON("11")) LEAVES(ON("12")),
-	  DATA_ERASED, 0, true, true },
+	  DATA_TO_ERASE, 1, false, true },
 	{ CLEAN "made_available " LENT ON("10") "\n" LEAVES(ON("20")), DATA_ERASED, 0, true, true },
 	{ CLEAN "made_available " LENT ON("10") "\nmade_available " LENT ON("20") "\n",
 	  DATA_TO_ERASE, 1, false, true },
 	{ SOLD_CLEAN "stocked place=shop" ON("20") "\n", DATA_TO_ERASE, 0, true, true },
 	{ CLEAN PASSES("intermediary") "@sicoval " LISTS(SSD, ON("20")) "@sicoval " LEAVES(ON("21")),
-	  DATA_ERASED, 0, true, true },
+	  DATA_TO_ERASE, 1, false, true },
 	{ CLEAN PASSES("intermediary") LISTS(SSD, ON("20")), DATA_TO_ERASE, 0, true, true },
 	{ CLEAN PASSES("public_body") "@sicoval received origin=external donor_type=state" ON("20")
 	  "\n", DATA_TO_ERASE, 0, true, true },
@@ -306,7 +306,7 @@ static void test_wipe_without_details(void **state)
 	wipe->verification = TRAC__VERIFICATION_TYPE__FULL;
 	const struct life *l = story_life(s);
 	assert_non_null(erasure_medium(&l->line[2]));
-	assert_int_equal(disk_wipe_level(l, s->parts.disk), WIPE_CLEAR);
+	assert_int_equal(s->parts.disk->wipes.level, WIPE_CLEAR);
 	tale_end(s);
 }
 

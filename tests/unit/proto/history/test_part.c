@@ -299,13 +299,13 @@ static void use_after_an_erasure_counts(void **state)
 	story_tell(s, "hub", "made_available", A DONATED);
 	expect_alarms(s, "left 0 5 S3Z9NB0K1 healed");
 	story_end(s);
-	/* a parcel returned unopened was never used */
+	/* nobody knows what became of a device that was delivered by mistake */
 	s = begin_device(A "device_type=laptop " D1);
 	story_tell(s, "envie", "data_erased", A D1 WIPE);
 	story_tell(s, "envie", "made_available", A DONATED);
 	story_tell(s, "envie", "returned", A "reason=delivery_error");
 	story_tell(s, "envie", "made_available", A DONATED);
-	expect_alarms(s, "");
+	expect_alarms(s, "left 0 5 S3Z9NB0K1");
 	story_end(s);
 }
 

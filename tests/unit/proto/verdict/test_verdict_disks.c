@@ -85,8 +85,8 @@ static void all_agree_about_the_level(void **state)
 		struct story *s = story_begin();
 		const struct judged j = judge_last_cycle(s, row[i].tale);
 		verdicts_judge(j.lives, j.parts, 0, j.cycle, verdict);
-		if (device_erasure(j.lives, j.parts, j.life).method != row[i].method
-		    || life_is_ready(j.lives, j.parts, j.life) != row[i].is_ready
+		if (device_erasure(j.lives, j.life).method != row[i].method
+		    || life_is_ready(j.life) != row[i].is_ready
 		    || has_short_disk(&j) == row[i].is_certified
 		    || (verdict[RULE_DONOR_ERASURE].truth == TRUE_) != row[i].is_certified)
 			fail_msg("row %zu: %s", i, verdict[RULE_DONOR_ERASURE].reason);
@@ -105,7 +105,7 @@ static void each_medium_needs_the_level_of_its_sensitivity(void **state)
 	} medium[] = {
 		{ "hdd", METHOD_VERIFIED_WIPE }, { "ssd", METHOD_PURGE },
 		{ "nvme", METHOD_PURGE },        { "emmc", METHOD_PURGE },
-		{ "flash", METHOD_PURGE },       { "other", METHOD_VERIFIED_WIPE },
+		{ "flash", METHOD_PURGE },       { "other", METHOD_PURGE },
 	};
 	const size_t media = sizeof medium / sizeof *medium;
 	(void)state;
@@ -123,8 +123,8 @@ static void each_medium_needs_the_level_of_its_sensitivity(void **state)
 			 sensitivity[i % 4], medium[i / 4].type);
 		struct story *s = story_begin();
 		const struct judged j = judge_last_cycle(s, tale);
-		if (device_erasure(j.lives, j.parts, j.life).method != method[i % 4]
-		    || life_is_ready(j.lives, j.parts, j.life) != (i % 4 == 0))
+		if (device_erasure(j.lives, j.life).method != method[i % 4]
+		    || life_is_ready(j.life) != (i % 4 == 0))
 			fail_msg("%s with %s", medium[i / 4].type, sensitivity[i % 4]);
 		tale_end(s);
 	}

@@ -38,8 +38,8 @@ static void test_donor_erasure(void **state)
 		{ OF("personal_data") HDD("clear", "overwrite", "no_verification"), FALSE_,
 		  "without the required verification", 0 },
 		{ OF("personal_data") "identified device_type=laptop medium=DISK0001:other\n"
-		  ERASE("DISK0001:other", "clear", "overwrite", "full", "success"), UNDETERMINED,
-		  "type of disk", 0 },
+		  ERASE("DISK0001:other", "clear", "overwrite", "full", "success"), FALSE_,
+		  "not recorded as a hard disk", 0 },
 		{ OF("restricted") SSD("purge", "block_erase", "full"), FALSE_,
 		  "must be destroyed", 0 },
 		{ OF("classified") SEEN SHRED, TRUE_, "classified", 0 },

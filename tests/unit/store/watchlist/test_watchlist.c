@@ -122,7 +122,8 @@ static char *stored(void)
 	struct buffer b;
 
 	buffer_init(&b, 1 << 20);
-	for (int k = 1; k < WATCH_KINDS; k++) {
+	/* test_recount.c checks the suspects, which lives_watch() does not list. */
+	for (int k = 1; k < WATCH_SUSPECT; k++) {
 		bool cut, failed;
 		struct watch_seed *seed;
 		unsigned count = watch_seeds(t, (enum watch_kind)k, 1000, &seed, &cut, &failed);
