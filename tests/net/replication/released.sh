@@ -59,6 +59,8 @@ exchange() {
 	"${version[authority]}/trac" verify "$WORK/$1.proof/proof-$donor-2025.pdf" --authority "$VKEY" \
 		--json >"$WORK/said" || fail "the proof does not verify"
 	grep -q '"devices": 1,' "$WORK/said" || fail "$(cat "$WORK/said")"
+	by "$1" exits 0 trac "$1" indicators I01 --year 2025 --member same
+	if grep 'does not know' "$WORK/$1/tracd.log"; then fail "a hub has refused a question"; fi
 }
 
 # The authority is away, and only the keys of the hub are left: workshops of released versions bring
