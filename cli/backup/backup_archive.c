@@ -11,7 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/core/home/home.h"
+#include "cli/core/home/backup_label.h"
+#include "cli/core/home/staging.h"
 #include "cli/core/output/program.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
@@ -35,32 +36,30 @@ static const char *const excluded[] = {
 	(PRIVATE_DIRECTORY "/api-*.pem"),
 	/* the state of this installation */
 	"last-*", "copy-failed", "restored*", "told-alerts.json", "alerts-failed", "sql.state",
-	(PRIVATE_CREATED), (STORE_DAMAGED),
+	(PRIVATE_CREATED), (STORE_DAMAGED), (RECOVERY_CONFIRMED), (RESTORE_UNFINISHED),
 	/* permissions to join, which may be revoked or used after the backup */
 	"invitations", "petitions",
 	/* temporary files */
 	"sending", "hindsight", "rescued*.mdb", "lost+found", "*.new", "*.part",
-	"bench/members.cache"
+	"bench/members.cache", (STAGING_PREFIX "*")
 };
 
-static bool is_excluded(const char *path, const char *name, const struct stat *st,
-			const struct stat *target)
+static bool is_excluded(const char *path, const char *name, const struct stat *st)
 {
-	char store[PATH_MAX];
+	char data[PATH_MAX];
 	for (size_t i = 0; i < sizeof excluded / sizeof *excluded; i++) {
 		if (fnmatch(excluded[i], name, 0) == 0)
 			return true;
 	}
 	if (!S_ISDIR(st->st_mode))
 		return !S_ISREG(st->st_mode) && !S_ISLNK(st->st_mode);
-	/* a backup inside the home, including the one being made */
-	return (st->st_ino == target->st_ino && st->st_dev == target->st_dev)
-	       || (home_path(path, "data.mdb", store) && access(store, F_OK) == 0);
+	/* a backup inside the home */
+	return backup_find_data(path, data);
 }
 
 /* Appends the relative path of each file to save, followed by a NUL. home has no link in it. */
-static int list_files(char *home, const struct stat *target, struct buffer *names,
-		      archive_left_out *left_out, void *ctx, struct fault *f)
+static int list_files(char *home, struct buffer *names, archive_left_out *left_out, void *ctx,
+		      struct fault *f)
 {
 	char *const roots[] = { home, NULL };
 	FTS *tree = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
@@ -71,7 +70,7 @@ static int list_files(char *home, const struct stat *target, struct buffer *name
 			continue;
 		const char *name = e->fts_path + strlen(home) + 1;
 		const int needed = S_ISDIR(e->fts_statp->st_mode) ? R_OK | X_OK : R_OK;
-		if (is_excluded(e->fts_path, name, e->fts_statp, target)) {
+		if (is_excluded(e->fts_path, name, e->fts_statp)) {
 			fts_set(tree, e, FTS_SKIP);
 		} else if (e->fts_info != FTS_SL && access(e->fts_path, needed) < 0) {
 			left_out(ctx, e->fts_path);
@@ -141,33 +140,24 @@ static int write_archive(const char *home, struct span names, const char *path, 
 		home,  "--no-recursion", "--null", "--files-from=-", NULL
 	};
 	const struct program tar = { .argv = (char *const *)argv, .bytes = names };
-	struct owner was;
-	owner_enter(&was, path);
-	const int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
-	owner_leave(&was);
-	if (fd < 0)
-		return folder_fault(f, path, "cannot be created");
-	int rc = run_tar(&tar, path, f);
-	if (rc == 0 && fsync(fd) < 0)
-		rc = folder_fault(f, path, "cannot be flushed to disk");
-	close(fd);
-	return rc < 0 ? -1 : check_file(path, f);
+	if (made_append(path, (struct span){ (const uint8_t *)"", 0 }, f) < 0)
+		return -1;
+	return run_tar(&tar, path, f) < 0 ? -1 : check_file(path, f);
 }
 
-int archive_save(const char *home, const char *folder, struct made *made,
-		 archive_left_out *left_out, void *ctx, struct fault *f)
+int archive_save(const char *home, const char *staged, archive_left_out *left_out, void *ctx,
+		 struct fault *f)
 {
-	char real[PATH_MAX], path[PATH_MAX], to[PATH_MAX];
+	char real[PATH_MAX], path[PATH_MAX];
 	struct buffer names;
-	struct stat target;
-	if (!realpath(home, real) || stat(folder, &target) < 0)
+	if (!realpath(home, real))
 		return folder_fault(f, home, "cannot be read");
-	if (made_path(folder, ARCHIVE_FILE, path, f) < 0 || made_place(made, path, to, f) < 0)
+	if (made_path(staged, ARCHIVE_FILE, path, f) < 0)
 		return -1;
 	buffer_init(&names, NAMES_BYTES_MAX);
-	int rc = list_files(real, &target, &names, left_out, ctx, f);
+	int rc = list_files(real, &names, left_out, ctx, f);
 	if (rc == 0)
-		rc = write_archive(real, (struct span){ names.data, names.used }, to, f);
+		rc = write_archive(real, (struct span){ names.data, names.used }, path, f);
 	buffer_clear(&names);
 	return rc;
 }
@@ -186,6 +176,11 @@ int archive_read_node(const char *folder, struct home *out, struct fault *f)
 {
 	char path[PATH_MAX];
 	struct buffer key;
+	struct backup_label label;
+	if (backup_label_read(folder, &label)) {
+		backup_label_node(&label, out);
+		return 0;
+	}
 	if (home_read_keyless(folder, out, f) < 0 || made_path(folder, ARCHIVE_FILE, path, f) < 0)
 		return -1;
 	const char *const argv[] = { "tar",    "--extract",     "--to-stdout",
@@ -202,22 +197,16 @@ int archive_read_node(const char *folder, struct home *out, struct fault *f)
 
 /* Root extracts as the owner of the home, who may have no access to the backup. tar therefore
  * inherits the open file. */
-int archive_restore(const char *folder, const char *home, struct fault *f)
+static int extract(const char *path, const char *to, struct fault *f)
 {
-	char path[PATH_MAX], inside[PATH_MAX];
 	struct owner was;
-	if (made_path(folder, ARCHIVE_FILE, path, f) < 0 || made_path(home, "store", inside, f) < 0)
-		return -1;
-	if (access(path, F_OK) < 0)
-		return 0;
 	/* Older backups contain the two excluded directories. */
 	const char *const argv[] = { "tar",
 				     "--extract",
 				     "--gzip",
 				     "--file=-",
 				     "--directory",
-				     home,
-				     "--skip-old-files",
+				     to,
 				     "--no-same-owner",
 				     "--same-permissions",
 				     "--anchored",
@@ -227,10 +216,53 @@ int archive_restore(const char *folder, const char *home, struct fault *f)
 	const int fd = open(path, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
 		return folder_fault(f, path, "cannot be opened");
-	owner_enter(&was, inside);
+	owner_enter(&was, to);
 	const int rc = run_tar(&(struct program){ .argv = (char *const *)argv, .file = fd }, path,
 			       f);
 	owner_leave(&was);
 	close(fd);
 	return rc;
+}
+
+/* Moves each file and directory that the home lacks. */
+static int move_new_files(char *from, const char *home, struct fault *f)
+{
+	char *const roots[] = { from, NULL };
+	char to[PATH_MAX];
+	struct stat there;
+	struct owner was;
+	FTS *tree = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	int rc = tree ? 0 : folder_fault(f, from, "cannot be read");
+	owner_enter(&was, from);
+	for (FTSENT *e; rc == 0 && (e = fts_read(tree));) {
+		if (e->fts_level == 0 || e->fts_info == FTS_DP)
+			continue;
+		rc = made_path(home, e->fts_path + strlen(from) + 1, to, f);
+		const bool exists = rc < 0 || stat(to, &there) == 0;
+		if (!exists && rename(e->fts_path, to) < 0)
+			rc = folder_fault(f, to, "cannot be created");
+		if (!exists || rc < 0 || !S_ISDIR(there.st_mode))
+			fts_set(tree, e, FTS_SKIP);
+	}
+	owner_leave(&was);
+	if (tree)
+		fts_close(tree);
+	return rc;
+}
+
+/* The files are extracted beside their places, so that an interruption leaves no half file. */
+int archive_restore(const char *folder, const char *home, struct fault *f)
+{
+	char path[PATH_MAX], extracted[PATH_MAX];
+	if (made_path(folder, ARCHIVE_FILE, path, f) < 0
+	    || made_path(home, STAGING_PREFIX "archive", extracted, f) < 0)
+		return -1;
+	if (access(path, F_OK) < 0)
+		return 0;
+	staging_remove_tree(extracted);
+	const bool is_done = made_folder(NULL, extracted, f) == 0
+			     && extract(path, extracted, f) == 0
+			     && move_new_files(extracted, home, f) == 0;
+	staging_remove_tree(extracted);
+	return is_done ? 0 : -1;
 }

@@ -1,7 +1,6 @@
 /*
  * home.tar.gz in a backup: every file of the home that the backup does not save in another way,
- * such as the logo and export templates. A single archive preserves names and modes on any USB
- * drive, and has a checksum.
+ * such as the logo and export templates. The archive preserves their names and modes.
  */
 #ifndef TRAC_BACKUP_BACKUP_ARCHIVE_H
 #define TRAC_BACKUP_BACKUP_ARCHIVE_H
@@ -12,9 +11,9 @@
 /* Called for each file or directory that this user may not read. */
 typedef void archive_left_out(void *ctx, const char *path);
 
-/* Writes the archive to the folder of a backup, and verifies it. */
-int archive_save(const char *home, const char *folder, struct made *made,
-		 archive_left_out *left_out, void *ctx, struct fault *f);
+/* Writes the archive to a staging directory, and verifies it. */
+int archive_save(const char *home, const char *staged, archive_left_out *left_out, void *ctx,
+		 struct fault *f);
 /* Verifies the archive of a backup. Backups of older versions have none. FAULT_CONFIG: tar or gzip
  * is missing, so the archive may be sound. */
 int archive_check(const char *folder, struct fault *f);

@@ -3,7 +3,8 @@
  * its hash, which is verified; files that exist already are not copied.
  * SHA256.readers next to a file lists the members who may fetch it: a backup gets
  * the current list, a restored home keeps its own. SHA256.deleted stands for one that
- * was deleted: no backup needs to have it.
+ * was deleted: no backup needs to have it. In a backup, each file is a sealed stream
+ * whose key is derived from the recovery code and the file's name.
  */
 #ifndef TRAC_BACKUP_BACKUP_ATTACHMENTS_H
 #define TRAC_BACKUP_BACKUP_ATTACHMENTS_H
@@ -11,9 +12,12 @@
 #include "cli/backup/backup_made.h"
 #include "cli/core/home/drive_files.h"
 #include "cli/core/output/progress.h"
+#include "store/files/recovery.h"
 
 struct carrying {
 	struct made *made;
+	/* The codes of the source and of the target; NULL: that side is not encrypted. */
+	const struct recovery_code *from_code, *to_code;
 	const char *earlier;       /* those of the last backup, to hard-link; or NULL */
 	void (*tell)(void *ctx, const struct fault *why);   /* called per damaged file */
 	void *ctx;

@@ -11,10 +11,8 @@
 
 #include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_attachments.h"
-#include "cli/backup/backup_private.h"
 #include "cli/backup/manifest.h"
 #include "cli/core/output/clock.h"
-#include "cli/node/sealed_keys.h"
 #include "proto/event/event.h"
 #include "proto/members/standalone.h"
 #include "store/files/folder.h"
@@ -28,7 +26,8 @@
 
 static bool has_store(const char *folder)
 {
-	return made_exists(folder, "data.mdb");
+	char data[PATH_MAX];
+	return backup_find_data(folder, data);
 }
 
 static bool is_complete(const char *folder)
@@ -39,15 +38,18 @@ static bool is_complete(const char *folder)
 
 bool saved_is_of(const char *folder, const struct home *h)
 {
-	char member[MEMBER_NAME_MAX + 1], network[NETWORK_MAX + 1];
+	struct backup_label of;
 	struct verifier authority;
 	struct fault ignored;
-	home_member(folder, member);
-	/* an incomplete backup may lack the authority's key */
-	if (home_authority(folder, &authority, network, &ignored) < 0)
-		return !strcmp(member, h->self.name) || is_standalone_member(h->standalone, member);
-	return !strcmp(network, h->standalone) ||
-	       (!strcmp(network, h->network) && !strcmp(member, h->self.name));
+	if (!backup_label_read(folder, &of)) {
+		home_member(folder, of.member);
+		/* an incomplete backup may lack the authority's key */
+		if (home_authority(folder, &authority, of.network, &ignored) < 0)
+			return !strcmp(of.member, h->self.name) ||
+			       is_standalone_member(h->standalone, of.member);
+	}
+	return !strcmp(of.network, h->standalone) ||
+	       (!strcmp(of.network, h->network) && !strcmp(of.member, h->self.name));
 }
 
 bool saved_is_foreign(const char *name)
@@ -69,30 +71,44 @@ static void list_free(struct dirent **list, int count)
 	free(list);
 }
 
-/* Deletes a backup, its settings last: after a crash it is still recognised as one of this node
- * and deleted later. */
+static int remove_file(const char *folder, const char *name, struct fault *f)
+{
+	char path[PATH_MAX], new[32];
+	snprintf(new, sizeof new, "%s.new", name);
+	if (home_path(folder, new, path))
+		unlink(path);
+	if (home_path(folder, name, path) && unlink(path) && errno != ENOENT)
+		return fault_set(f, FAULT_IO, "%s cannot be removed: %s", name, strerror(errno));
+	return 0;
+}
+
+/* The file that identifies a backup is deleted last, so that after a crash it is still recognised
+ * and deleted later. The first deletion keeps it from being taken for a whole one. */
+static int remove_files(const char *folder, struct fault *f)
+{
+	static const char *const sealed_file[] = { ".new", SEALED_KEYS, SEALED_BACKUP, NULL };
+	const bool is_plain = made_exists(folder, "tracd.conf");
+	char path[PATH_MAX];
+	if (remove_file(folder, made_exists(folder, "data.mdb") ? "data.mdb" : MANIFEST_FILE, f) ||
+	    made_path(folder, ATTACHMENTS, path, f) || attachments_remove(path, f))
+		return -1;
+	for (const char *const *name = is_plain ? backup_file : sealed_file; *name; name++) {
+		if (remove_file(folder, *name, f))
+			return -1;
+	}
+	return 0;
+}
+
 static int remove_saved(const char *folder, struct fault *f)
 {
 	struct dirent **foreign = NULL;
-	char path[PATH_MAX], new[32];
 	int count = scandir(folder, &foreign, is_foreign, NULL);
 	list_free(foreign, count);
 	if (count > 0)
 		return fault_set(f, FAULT_REFUSED, "the directory contains files that are not part "
 						   "of a backup");
-	/* Without its store, a half-removed backup is never taken for a whole one. */
-	if (home_path(folder, "data.mdb", path))
-		unlink(path);
-	if (made_path(folder, ATTACHMENTS, path, f) || attachments_remove(path, f))
+	if (remove_files(folder, f))
 		return -1;
-	for (size_t i = 0; backup_file[i]; i++) {
-		snprintf(new, sizeof new, "%s.new", backup_file[i]);
-		if (home_path(folder, new, path))
-			unlink(path);
-		if (home_path(folder, backup_file[i], path) && unlink(path) && errno != ENOENT)
-			return fault_set(f, FAULT_IO, "%s cannot be removed: %s", backup_file[i],
-					 strerror(errno));
-	}
 	return rmdir(folder) ? fault_set(f, FAULT_IO,
 		"the backup directory cannot be removed: %s", strerror(errno)) : 0;
 }
@@ -165,6 +181,24 @@ void dated_init(struct dated *d, const char *name)
 		d->days_old = (civil_to_ms(&today) - civil_to_ms(&then)) / DAY_MS;
 }
 
+void dated_take(struct dated *d, const struct description *held)
+{
+	d->is_known = true;
+	d->own_entries = held->private.own_entries;
+	d->entries = held->label.entries;
+	d->private_origin = held->private.state.origin;
+	d->private_changes = held->private.state.changes;
+}
+
+static void read_description(struct dated *d, const char *folder)
+{
+	struct buffer text;
+	struct description held;
+	if (coverage_read(folder, &text, &held, &(struct fault){ 0 }) == 0)
+		dated_take(d, &held);
+	buffer_clear(&text);
+}
+
 void dated_read(struct dated *d, const char *folder, const struct home *of)
 {
 	char file[PATH_MAX], name[DATED_SIZE];
@@ -173,10 +207,14 @@ void dated_read(struct dated *d, const char *folder, const struct home *of)
 	struct private_held held;
 	struct fault ignored;
 	struct stat st = { 0 };
-	if (home_path(folder, "data.mdb", file))
+	if (backup_find_data(folder, file))
 		stat(file, &st);
 	name_at((int64_t)st.st_mtime * 1000, TIME_FORM, name);
 	dated_init(d, dated_is_name(own_name) ? own_name : name);
+	if (made_exists(folder, SEALED_BACKUP)) {
+		read_description(d, folder);
+		return;
+	}
 	if (store_backup_weigh(&of->self.key, file, &w, &ignored) < 0)
 		return;
 	d->is_known = true;
@@ -196,7 +234,8 @@ int dated_next(const char *parent, char out[PATH_MAX], struct fault *f)
 	const int count = scandir(parent, &list, is_dated, by_name);
 	for (int i = 0; i < count; i++) {
 		if (home_path(parent, list[i]->d_name, out) &&
-		    (has_store(out) || access(out, W_OK | X_OK) < 0))
+		    (has_store(out) || made_exists(out, "tracd.conf") ||
+		     access(out, W_OK | X_OK) < 0))
 			dated_follow(name, list[i]->d_name);
 	}
 	list_free(list, count);
@@ -219,50 +258,28 @@ bool dated_previous(const char *parent, const struct home *of, char out[PATH_MAX
 	return *last.name && home_path(parent, last.name, out);
 }
 
-struct pruning {
-	const char *made, *home_path;
-	const struct home *home;
-	dated_told *told;
-	void *ctx;
-};
-
-int saved_covers_keys(const char *made, struct fault *f)
+void saved_prune(const struct pruning *p, const char *folder)
 {
-	return made_exists(made, SEALED_KEYS) ? 0
-		: fault_set(f, FAULT_REFUSED, "the old backup contains the keys, and the new "
-					      "backup does not. Make a backup with --keys, or "
-					      "remove the old one yourself");
-}
-
-/* Checks that the new backup has everything that the old one has. */
-static int covers(const struct pruning *p, const char *folder, struct fault *f)
-{
-	char old[2][PATH_MAX], new[2][PATH_MAX];
-	if (!home_path(folder, "data.mdb", old[0]) || !home_path(p->made, "data.mdb", new[0]) ||
-	    !home_path(folder, ATTACHMENTS, old[1]) || !home_path(p->made, ATTACHMENTS, new[1]))
-		return fault_set(f, FAULT_USAGE, "the backup's path is too long");
-	if (store_backup_covers(&p->home->self.key, old[0], new[0], f) ||
-	    (has_store(folder) &&
-	     private_covers_folder(p->home_path, &p->home->self.key, folder, f)) ||
-	    attachments_cover(old[1], new[1], f))
-		return -1;
-	return made_exists(folder, SEALED_KEYS) ? saved_covers_keys(p->made, f) : 0;
-}
-
-/* Removes a backup that is too old or incomplete, unless it has data that the new one lacks. */
-static void prune(const struct pruning *p, const char *folder)
-{
+	const size_t size = strlen(folder);
+	const bool holds_new = !strncmp(p->new->folder, folder, size) &&
+			       p->new->folder[size] == '/';
 	struct fault f;
-	bool bad = covers(p, folder, &f) || remove_saved(folder, &f);
+	const bool bad = coverage_check(p->new, folder, &f) ||
+			 (holds_new ? remove_files(folder, &f) : remove_saved(folder, &f));
 	p->told(p->ctx, folder, bad ? &f : NULL);
 }
 
-int dated_prune(const char *parent, const char *made, struct dated_keep keep, const char *home,
-		const struct home *h, dated_told *told, void *ctx, struct fault *f)
+/* A crash during the first write leaves only a temporary file, which does not name its node. */
+static bool is_just_begun(const char *folder)
 {
-	const struct pruning p = {
-		.made = made, .home_path = home, .home = h, .told = told, .ctx = ctx,
-	};
+	return !has_store(folder) && !made_exists(folder, "tracd.conf") &&
+	       (made_exists(folder, ".new") || made_exists(folder, SEALED_BACKUP ".new"));
+}
+
+int dated_prune(const struct pruning *p, const char *parent, struct dated_keep keep,
+		struct fault *f)
+{
+	const struct home *h = p->new->home;
 	struct dirent **names = NULL;
 	char folder[PATH_MAX];
 	unsigned count = 0;
@@ -271,24 +288,22 @@ int dated_prune(const char *parent, const char *made, struct dated_keep keep, co
 		return fault_set(f, FAULT_IO, "%s cannot be read: %s", parent, strerror(errno));
 	struct dated *list = calloc((size_t)all + 1, sizeof *list);
 	for (int i = all; list && i-- > 0;) {
-		if (!home_path(parent, names[i]->d_name, folder) || !strcmp(folder, made))
+		if (!home_path(parent, names[i]->d_name, folder) || !strcmp(folder, p->new->folder))
 			continue;
-		/* A crash during the first write leaves only that temporary file. */
-		if (made_exists(folder, ".new") && !made_exists(folder, "tracd.conf") &&
-		    !has_store(folder))
-			prune(&p, folder);
+		if (is_just_begun(folder))
+			saved_prune(p, folder);
 		if (!saved_is_of(folder, h))
 			continue;
 		if (is_complete(folder))
 			dated_read(&list[count++], folder, h);
 		else
-			prune(&p, folder);
+			saved_prune(p, folder);
 	}
 	list_free(names, all);
 	dated_sort(list, count);
 	for (unsigned i = 0; i < count; i++) {
 		if (dated_is_due(list, count, i, keep) && home_path(parent, list[i].name, folder))
-			prune(&p, folder);
+			saved_prune(p, folder);
 	}
 	free(list);
 	return 0;

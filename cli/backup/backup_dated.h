@@ -7,7 +7,7 @@
 #include <limits.h>
 
 #include "cli/backup/backup_order.h"
-#include "cli/core/home/home.h"
+#include "cli/backup/coverage.h"
 
 /* The name of the first backup of that day. */
 void dated_day(int64_t ms, char out[DATED_SIZE]);
@@ -23,10 +23,11 @@ bool dated_is_same_day(const char *a, const char *b);
 int dated_next(const char *parent, char out[PATH_MAX], struct fault *f);
 /* Sets the name of a backup, and its age. */
 void dated_init(struct dated *d, const char *name);
-/* Also reads its content. A directory without a dated name is dated by its data.mdb. */
+/* Takes its content from a description. */
+void dated_take(struct dated *d, const struct description *held);
+/* Also reads its content. A directory without a dated name is dated by its files. */
 void dated_read(struct dated *d, const char *folder, const struct home *of);
-/* Finds the backup that was made last, and so has the keys that were sealed last: of that node, or
- * of any if of is NULL. False: none. */
+/* Finds the backup that was made last: of that node, or of any if of is NULL. False: none. */
 bool dated_previous(const char *parent, const struct home *of, char out[PATH_MAX]);
 
 /* Whether the folder is a complete or incomplete backup of this node. */
@@ -34,17 +35,19 @@ bool saved_is_of(const char *folder, const struct home *h);
 
 /* Whether a file of that name in a backup is none of ours. */
 bool saved_is_foreign(const char *name);
-/* Whether the new backup may replace one that holds the sealed keys. */
-int saved_covers_keys(const char *made, struct fault *f);
 
-/*
- * Removes the oldest backups of this node, as `keep` says. Never
- * removes the one just made, a backup with entries, private data, attachments or keys that the
- * new one lacks, or other files. told is called for each backup removed, with why
- * NULL, or kept, with why as the reason.
- */
-typedef void dated_told(void *ctx, const char *folder, const struct fault *why);
-int dated_prune(const char *parent, const char *made, struct dated_keep keep, const char *home,
-		const struct home *h, dated_told *told, void *ctx, struct fault *f);
+/* told is called for each backup that is removed, with why NULL, and for each that must stay
+ * although it is due, with the reason (coverage.h). */
+struct pruning {
+	const struct new_backup *new;
+	void (*told)(void *ctx, const char *folder, const struct fault *why);
+	void *ctx;
+};
+
+/* Removes the oldest backups of this node, as `keep` says, and no other files. */
+int dated_prune(const struct pruning *p, const char *parent, struct dated_keep keep,
+		struct fault *f);
+/* Removes one backup. Its folder stays if it contains the new backup. */
+void saved_prune(const struct pruning *p, const char *folder);
 
 #endif

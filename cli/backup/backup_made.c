@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -31,67 +32,66 @@ bool made_exists(const char *folder, const char *name)
 	return home_path(folder, name, path) && stat(path, &st) == 0 && S_ISREG(st.st_mode);
 }
 
-/* --- the list --- */
-
-static int remember(struct made *m, const char *path, bool waits, struct fault *f)
+uint64_t made_size(const char *folder, const char *name)
 {
-	if (!ARRAY_MORE(m->entry, m->count, m->room))
-		return fault_set(f, FAULT_LIMIT, "out of memory while writing %s", path);
-	char *copy = strdup(path);
-	if (!copy)
-		return fault_set(f, FAULT_LIMIT, "out of memory while writing %s", path);
-	m->entry[m->count++] = (struct made_entry){ copy, waits };
-	return 0;
+	char path[PATH_MAX];
+	struct stat st;
+	return home_path(folder, name, path) && stat(path, &st) == 0 ?
+		MIN((uint64_t)st.st_size, (uint64_t)st.st_blocks * S_BLKSIZE) : 0;
 }
+
+/* --- the list --- */
 
 int made_note(struct made *m, const char *path, struct fault *f)
 {
-	return remember(m, path, false, f);
+	if (!m)
+		return 0;
+	char *copy = ARRAY_MORE(m->path, m->count, m->room) ? strdup(path) : NULL;
+	if (!copy)
+		return fault_set(f, FAULT_LIMIT, "out of memory while writing %s", path);
+	m->path[m->count++] = copy;
+	return 0;
 }
 
-int made_place(struct made *m, const char *path, char to[PATH_MAX], struct fault *f)
-{
-	const bool waits = access(path, F_OK) == 0;
-	if (snprintf(to, PATH_MAX, "%s%s", path, waits ? ".new" : "") >= PATH_MAX)
-		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", path);
-	return remember(m, path, waits, f);
-}
-
-static void forget(struct made *m)
+void made_keep(struct made *m)
 {
 	while (m->count > 0)
-		free(m->entry[--m->count].path);
-	free(m->entry);
-	m->entry = NULL;
+		free(m->path[--m->count]);
+	free(m->path);
+	m->path = NULL;
 	m->room = 0;
 }
 
 void made_undo(struct made *m)
 {
-	char path[PATH_MAX];
-	for (size_t i = m->count; i-- > 0;) {
-		snprintf(path, sizeof path, "%s%s", m->entry[i].path, m->entry[i].waits ? ".new" : "");
-		remove(path);
-	}
-	forget(m);
-}
-
-int made_keep(struct made *m, struct fault *f)
-{
-	char path[PATH_MAX];
-	int rc = 0;
-	for (size_t i = 0; i < m->count; i++) {
-		const struct made_entry *e = &m->entry[i];
-		snprintf(path, sizeof path, "%s.new", e->path);
-		if (e->waits && rename(path, e->path) < 0)
-			rc = folder_fault(f, e->path,
-				"cannot rename the backup's temporary file to this path");
-	}
-	forget(m);
-	return rc;
+	for (size_t i = m->count; i-- > 0;)
+		remove(m->path[i]);
+	made_keep(m);
 }
 
 /* --- writing --- */
+
+FILE *made_open(const char *path, int flags, struct fault *f)
+{
+	struct owner was;
+	owner_enter(&was, path);
+	const int fd = open(path, flags | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
+	FILE *file = fd < 0 ? NULL : fdopen(fd, flags & O_WRONLY ? "w" : "r");
+	if (!file)
+		folder_fault(f, path, flags & O_CREAT ? FAULT_WORDS("cannot be created")
+						      : FAULT_WORDS("cannot be opened"));
+	owner_leave(&was);
+	return file;
+}
+
+int made_append(const char *path, struct span bytes, struct fault *f)
+{
+	FILE *file = made_open(path, O_WRONLY | O_CREAT | O_APPEND, f);
+	if (!file)
+		return -1;
+	const bool is_written = fwrite(bytes.data, 1, bytes.size, file) == bytes.size;
+	return fclose(file) == 0 && is_written ? 0 : folder_fault(f, path, "cannot be written");
+}
 
 int made_folder(struct made *m, const char *path, struct fault *f)
 {
@@ -116,7 +116,7 @@ static int leave(struct made *m, const char *path, struct span bytes)
 	if (b.data)
 		explicit_bzero(b.data, b.room);
 	buffer_clear(&b);
-	if (!same)
+	if (!same && m && m->stayed)
 		json_array_append_new(m->stayed, json_path(path));
 	return 0;
 }
@@ -139,18 +139,17 @@ int made_replace(const char *path, struct span bytes, struct fault *f)
 	return rc;
 }
 
+/* The temporary file has a fixed name, so that an interrupted restore leaves no stray copy of a
+ * key when it is repeated. */
 int made_file(struct made *m, const char *path, struct span bytes, mode_t mode, struct fault *f)
 {
-	char to[PATH_MAX];
-	struct owner was;
-	if (!m->replaces && access(path, F_OK) == 0)
+	if (access(path, F_OK) == 0)
 		return leave(m, path, bytes);
-	if (made_place(m, path, to, f) < 0)
+	if (made_note(m, path, f) < 0 || made_replace(path, bytes, f) < 0)
 		return -1;
-	if (m->replaces)
-		return made_replace(to, bytes, f);
-	owner_enter(&was, to);
-	int rc = file_write(to, bytes, mode, FILE_REPLACE, f);
+	struct owner was;
+	owner_enter(&was, path);
+	const int rc = chmod(path, mode) < 0 ? folder_fault(f, path, "cannot be written") : 0;
 	owner_leave(&was);
 	return rc;
 }
@@ -163,6 +162,8 @@ int made_copy(struct made *m, const char *from, const char *path, size_t max, mo
 	int rc = file_read(from, &b, f);
 	if (rc == 0)
 		rc = made_file(m, path, (struct span){ b.data, b.used }, mode, f);
+	if (b.data)
+		explicit_bzero(b.data, b.room);
 	buffer_clear(&b);
 	return rc;
 }

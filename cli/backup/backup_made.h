@@ -1,33 +1,35 @@
-/* Writes the files of a backup or restore, as the owner of the target folder. Existing files
- * stay unchanged until made_keep(); after a failure, made_undo() removes everything written. */
+/* Writes the files of a backup or restore, as the owner of the target folder. Existing files stay
+ * unchanged. After a failure, made_undo() removes everything written. Where a function takes a
+ * struct made, NULL means that nothing will be undone. */
 #ifndef TRAC_BACKUP_BACKUP_MADE_H
 #define TRAC_BACKUP_BACKUP_MADE_H
 
 #include <jansson.h>
 #include <limits.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <sys/types.h>
 
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
 
-struct made_entry {
-	char *path;                 /* owned */
-	bool waits;                 /* PATH.new will replace PATH */
-};
-
 struct made {
-	bool replaces;              /* existing files are replaced in the end, else kept */
-	struct made_entry *entry;   /* owned */
+	char **path;                /* owned */
 	size_t count;
 	unsigned room;
-	json_t *stayed;             /* borrowed; existing files that differ and were kept */
+	json_t *stayed;             /* borrowed; existing files that differ; may be NULL */
 };
 
 /* FOLDER/NAME. */
 int made_path(const char *folder, const char *name, char out[PATH_MAX], struct fault *f);
 /* Returns true if FOLDER/NAME is a regular file. */
 bool made_exists(const char *folder, const char *name);
+/* Returns the space that FOLDER/NAME takes on its disk, or 0 if it is missing. */
+uint64_t made_size(const char *folder, const char *name);
+/* Opens a file as the owner of its folder, without following a link. A new one gets mode 0600. */
+FILE *made_open(const char *path, int flags, struct fault *f);
+/* Appends to a temporary file, which is not flushed to disk. */
+int made_append(const char *path, struct span bytes, struct fault *f);
 /* Creates a folder with mode 0700; an existing one stays as it is. */
 int made_folder(struct made *m, const char *path, struct fault *f);
 int made_file(struct made *m, const char *path, struct span bytes, mode_t mode, struct fault *f);
@@ -37,9 +39,7 @@ int made_replace(const char *path, struct span bytes, struct fault *f);
 int made_copy(struct made *m, const char *from, const char *path, size_t max, mode_t mode,
 	      struct fault *f);
 
-/* For callers that write a file atomically themselves. made_place() returns in to where to write
- * it, if it may replace an existing file; made_note() registers a file that is new. */
-int made_place(struct made *m, const char *path, char to[PATH_MAX], struct fault *f);
+/* Registers a new file that the caller writes itself. */
 int made_note(struct made *m, const char *path, struct fault *f);
 
 /* Allows one backup at a time: another process would treat the new files as leftovers of a
@@ -48,6 +48,6 @@ int made_note(struct made *m, const char *path, struct fault *f);
 int made_lock(const char *path, struct fault *f);
 
 void made_undo(struct made *m);
-int made_keep(struct made *m, struct fault *f);
+void made_keep(struct made *m);
 
 #endif

@@ -66,16 +66,6 @@ static int verify_file(const char *path, struct private_counts *out, struct faul
 
 /* --- saving --- */
 
-/* Writes a snapshot that takes the place of `path` in made_keep(), and sets `to` to its name. */
-static int write_snapshot(struct private_db *db, const char *path, struct made *made,
-			  char to[PATH_MAX], struct fault *f)
-{
-	if (made_place(made, path, to, f) < 0)
-		return -1;
-	unlink(to); /* left by a crash */
-	return private_snapshot(db, to, f);
-}
-
 static int add_rows(const char *path, struct span rows, struct fault *f)
 {
 	if (rows.size == 0)
@@ -86,27 +76,18 @@ static int add_rows(const char *path, struct span rows, struct fault *f)
 	return rc;
 }
 
-int private_save(const char *home, struct span rows, const char *folder, struct made *made,
-		 struct private_counts *out, struct fault *f)
-{
-	char path[PATH_MAX], to[PATH_MAX];
-	if (made_path(folder, PRIVATE_FILE, path, f) < 0)
-		return -1;
-	struct private_db *db = private_open(home, PRIVATE_READ, f);
-	const bool is_written = db && write_snapshot(db, path, made, to, f) == 0
-				&& add_rows(to, rows, f) == 0;
-	const int rc = is_written ? verify_file(to, out, f) : -1;
-	private_close(db);
-	return rc;
-}
-
-void private_remove_old_files(const char *folder)
+int private_save(const char *home, struct span rows, const char *staged, struct private_counts *out,
+		 struct fault *f)
 {
 	char path[PATH_MAX];
-	for (const struct old_backup_file *old = old_backup_files; old->name; old++) {
-		if (home_path(folder, old->name, path))
-			unlink(path);
-	}
+	if (made_path(staged, PRIVATE_FILE, path, f) < 0)
+		return -1;
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	const bool is_written = db && private_snapshot(db, path, f) == 0
+				&& add_rows(path, rows, f) == 0;
+	const int rc = is_written ? verify_file(path, out, f) : -1;
+	private_close(db);
+	return rc;
 }
 
 /* --- restoring --- */

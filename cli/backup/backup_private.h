@@ -13,12 +13,10 @@
 /* Whether a file of that name in a backup is private data in the format of an older version. */
 bool private_is_old_file(const char *name);
 
-/* Writes a snapshot of the home's database, with those rows of the journal, to the folder of a
- * backup, and verifies it. */
-int private_save(const char *home, struct span rows, const char *folder, struct made *made,
-		 struct private_counts *out, struct fault *f);
-/* Removes the files of an older version from a backup that has been replaced. */
-void private_remove_old_files(const char *folder);
+/* Writes a snapshot of the home's database, with those rows of the journal, to a staging directory,
+ * and verifies it. */
+int private_save(const char *home, struct span rows, const char *staged, struct private_counts *out,
+		 struct fault *f);
 
 /* Verifies the private data of a backup of any version, and counts it. */
 int private_verify(const char *folder, struct private_counts *out, struct fault *f);
@@ -46,7 +44,7 @@ int private_read_held(const char *folder, struct private_held *out, struct fault
 /* Checks that this home has all private data of an older backup, or has deleted it on purpose.
  * Otherwise FAULT_REFUSED. */
 int private_covers(const char *home, const struct private_held *old, struct fault *f);
-/* The same for a backup in a local folder. own has the origin of the own log as its name. */
+/* The same for an unencrypted backup. own has the origin of the own log as its name. */
 int private_covers_folder(const char *home, const struct verifier *own, const char *folder,
 			  struct fault *f);
 

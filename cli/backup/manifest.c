@@ -7,9 +7,9 @@
 #include <unistd.h>
 
 #include "cli/backup/backup_attachments.h"
+#include "cli/backup/sealed_backup.h"
 #include "cli/core/output/clock.h"
 #include "proto/event/event.h"
-#include "store/home/saved.h"
 
 /* This allows for three million attachments. */
 #define MANIFEST_BYTES_MAX ((size_t)256 << 20)
@@ -29,19 +29,11 @@ static DIR *open_attachments(const char *folder)
 	return home_path(folder, ATTACHMENTS, path) ? opendir(path) : NULL;
 }
 
-int manifest_begin(struct made *made, const char *folder, struct fault *f)
-{
-	char path[PATH_MAX];
-	if (made_path(folder, MANIFEST_FILE, path, f) < 0)
-		return -1;
-	return made_file(made, path, (struct span){ 0 }, 0600, f);
-}
-
 /* The sealed keys are not listed, because users may move them to a safer place. */
 static void list_files(const char *folder, struct buffer *out)
 {
 	for (const char *const *name = backup_file; *name; name++) {
-		if (strcmp(*name, MANIFEST_FILE) && strcmp(*name, SEALED_KEYS)
+		if (strcmp(*name, MANIFEST_FILE) && strcmp(*name, SEALED_KEYS) && **name != '.'
 		    && made_exists(folder, *name))
 			write_format(out, FILE_LINE "%s\n", *name);
 	}
@@ -120,15 +112,20 @@ static enum backup_state parse(FILE *manifest, const char *folder, int64_t *made
 
 enum backup_state manifest_read(const char *folder, int64_t *made_ms)
 {
+	char data[PATH_MAX];
 	*made_ms = 0;
-	if (!made_exists(folder, "data.mdb"))
+	if (!backup_find_data(folder, data))
 		return BACKUP_ABSENT;
+	const bool is_sealed = made_exists(folder, SEALED_BACKUP);
+	if (is_sealed && sealed_backup_is_truncated(data))
+		return BACKUP_TRUNCATED;
 	/* The replacement of an older backup in this directory has begun, and has not ended. */
 	if (made_exists(folder, MANIFEST_FILE ".new"))
 		return BACKUP_INTERRUPTED;
 	FILE *manifest = open_manifest(folder);
 	if (!manifest)
-		return has_partial_attachment(folder) ? BACKUP_INTERRUPTED : BACKUP_UNLISTED;
+		return is_sealed || has_partial_attachment(folder) ? BACKUP_INTERRUPTED
+								   : BACKUP_UNLISTED;
 	const enum backup_state state = parse(manifest, folder, made_ms);
 	fclose(manifest);
 	return state;

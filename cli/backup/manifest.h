@@ -1,9 +1,9 @@
 /*
- * The manifest of a backup. trac backup creates it empty before any data, and replaces it with the
- * list of files after all data. Versions up to 1.1.0 wrote none.
+ * The manifest of a backup. trac backup writes it after all data. Versions up to 1.1.0 wrote none,
+ * and those up to 1.6.0 created it empty before any data.
  *
  *	made 2026-12-18T17:30:05+01:00
- *	file data.mdb
+ *	file backup.sealed
  *	file attachments/HASH
  *	end
  */
@@ -13,14 +13,13 @@
 #include "cli/backup/backup_made.h"
 
 enum backup_state {
-	BACKUP_ABSENT,      /* The directory has no data.mdb. */
+	BACKUP_ABSENT,      /* The directory has no events. */
 	BACKUP_TRUNCATED,   /* A listed file other than an attachment is missing. */
 	BACKUP_INTERRUPTED, /* The databases are there, but attachments may be missing. */
 	BACKUP_UNLISTED,    /* An older version wrote the backup, with no sign of interruption. */
 	BACKUP_COMPLETE,
 };
 
-int manifest_begin(struct made *made, const char *folder, struct fault *f);
 int manifest_finish(const char *folder, struct fault *f);
 
 /* Does not look for the listed attachments. *made_ms is 0 if the manifest has no time. */

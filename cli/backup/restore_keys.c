@@ -1,139 +1,108 @@
-/* Restores the keys of the node and those of its beneficiaries. */
+/* Restores the keys of the node, those of its beneficiaries, and its settings. */
 #include "cli/backup/restore_keys.h"
 
+#include <dirent.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/core/home/home.h"
 #include "store/files/keyfile.h"
 #include "store/files/owner.h"
+#include "store/files/sealed.h"
 
-static const struct {
-	const char *name;
-	bool needed;
-} key_file[] = {
-	{ "sign.key", true }, { "link.key", true }, { "cosign.key", false },
-	{ "hash.key", false },
-	{ "sign.key.next", false }, { "link.key.next", false },
-	{ "link.1.key", false }, { "link.2.key", false },
-};
+#define TEXT_FILE_MAX 65536
+#define NEXT ".next"
 
-/* --- from a folder --- */
-
-static int copy_key(struct restoring_keys *k, const char *name, bool needed, struct fault *f)
+static int import_key(const char *copies, const char *name, const char *keys, struct fault *f)
 {
 	uint8_t key[32];
-	char in_home[64], from[PATH_MAX], to[PATH_MAX];
-	snprintf(in_home, sizeof in_home, "keys/%s", name);
-	if (made_path(k->home, in_home, to, f) < 0)
-		return -1;
-	if (access(to, F_OK) == 0)
-		return 0;
-	if (!k->from && !needed)
-		return 0;
-	if (!k->from)
-		return fault_set(f, FAULT_USAGE, "%s is missing, and this backup contains no keys. "
-						 "Use --keys with a keys.sealed file, or with a "
-						 "directory that holds copies of the keys", to);
-	if (made_path(k->from, name, from, f) < 0)
-		return -1;
-	if (!needed && access(from, F_OK) < 0)
-		return 0;
-	if (keyfile_read_copy(from, key, f) < 0)
-		return -1;
+	char from[PATH_MAX], to[PATH_MAX];
 	struct owner was;
+	if (made_path(copies, name, from, f) < 0 || made_path(keys, name, to, f) < 0 ||
+	    keyfile_read_copy(from, key, f) < 0)
+		return -1;
 	owner_enter(&was, to);
-	int rc = keyfile_create(to, key, f);
+	const int rc = keyfile_create(to, key, f);
 	owner_leave(&was);
 	explicit_bzero(key, sizeof key);
-	return rc == 0 ? made_note(k->made, to, f) : -1;
-}
-
-/* --- from a sealed file --- */
-
-/* Writes one file of keys.sealed back. Keys of beneficiaries are restored only if the home has
- * none at all: the sealed file may contain some that were deleted on request since. */
-static int put_back(void *ctx, const char *name, struct span secret, struct fault *f)
-{
-	struct restoring_keys *k = ctx;
-	const bool is_private = !strncmp(name, "private/", 8), is_home = !strncmp(name, "home/", 5);
-	char path[PATH_MAX], folder[PATH_MAX];
-	if ((is_private && k->has_private) || (is_home && k->backup_keys))
-		return 0;
-	if (is_home)
-		return made_path(k->home, name + 5, path, f) < 0 ? -1
-			: made_file(k->made, path, secret, 0640, f);
-	if (made_path(k->home, name, path, f) < 0 || made_path(k->home, "private", folder, f) < 0 ||
-	    (is_private && made_folder(k->made, folder, f) < 0))
-		return -1;
-	return made_file(k->made, path, secret, 0600, f);
-}
-
-static int unseal(struct restoring_keys *k, const char *file, struct fault *f)
-{
-	char passphrase[PASSPHRASE_MAX + 1];
-	if (passphrase_get(k->passphrase_file, false, passphrase, f) < 0)
-		return -1;
-	k->unsealed = true;
-	int rc = sealed_keys_read(file, passphrase, put_back, k, &k->sealed, f);
-	explicit_bzero(passphrase, sizeof passphrase);
 	return rc;
 }
 
-/* --- choice of the source --- */
-
-static bool has(const char *home, const char *name)
+int restore_keys_import(const char *copies, const char *to, struct fault *f)
 {
-	char path[PATH_MAX];
-	return home_path(home, name, path) && access(path, F_OK) == 0;
+	static const struct {
+		const char *name;
+		bool needed;
+	} key_file[] = {
+		{ "sign.key", true }, { "link.key", true }, { "cosign.key", false },
+		{ "hash.key", false }, { "recovery.key", false },
+		{ "sign.key.next", false }, { "link.key.next", false },
+		{ "link.1.key", false }, { "link.2.key", false },
+	};
+	char keys[PATH_MAX];
+	int rc = made_path(to, "keys", keys, f) < 0 ? -1 : made_folder(NULL, keys, f);
+	for (size_t i = 0; rc == 0 && i < sizeof key_file / sizeof *key_file; i++) {
+		if (key_file[i].needed || made_exists(copies, key_file[i].name))
+			rc = import_key(copies, key_file[i].name, keys, f);
+	}
+	return rc;
 }
 
-/* Finds the keys.sealed file to use: the one given with --keys, else that of the backup if the home
- * lacks keys. */
-static bool find_sealed(const struct restoring_keys *k, char out[PATH_MAX])
+static bool differs(const char *a, const char *b, const char *name)
 {
-	if (k->from)
-		return sealed_keys_find(k->from, out);
-	const bool lacks_none = k->has_private && has(k->home, "keys/sign.key");
-	return !lacks_none && *k->backup_keys && sealed_keys_find(k->backup_keys, out);
+	uint8_t key[2][32];
+	struct fault ignored;
+	const bool is_different = home_key(a, name, key[0], &ignored) == 0 &&
+				  home_key(b, name, key[1], &ignored) == 0 &&
+				  memcmp(key[0], key[1], sizeof key[0]) != 0;
+	explicit_bzero(key, sizeof key);
+	return is_different;
 }
 
-int restore_keys(struct restoring_keys *k, struct fault *f)
+static int copy_folder(const char *from, const char *to, const char *name, bool skips_next,
+		       struct made *made, struct fault *f)
 {
-	k->has_private = has(k->home, "private");
-	if (find_sealed(k, k->sealed_path) && unseal(k, k->sealed_path, f) < 0)
+	char source[PATH_MAX], target[PATH_MAX], file[2][PATH_MAX];
+	if (made_path(from, name, source, f) < 0 || made_path(to, name, target, f) < 0)
 		return -1;
-	for (size_t i = 0; i < sizeof key_file / sizeof *key_file; i++) {
-		if (copy_key(k, key_file[i].name, key_file[i].needed, f) < 0)
+	DIR *all = opendir(source);
+	if (!all)
+		return 0;
+	int rc = made_folder(made, target, f);
+	for (const struct dirent *e; rc == 0 && (e = readdir(all));) {
+		if (*e->d_name == '.' || (skips_next && strstr(e->d_name, NEXT)))
+			continue;
+		if (made_path(source, e->d_name, file[0], f) < 0 ||
+		    made_path(target, e->d_name, file[1], f) < 0)
+			rc = -1;
+		else
+			rc = made_copy(made, file[0], file[1], SEALED_BYTES_MAX, 0600, f);
+	}
+	closedir(all);
+	return rc;
+}
+
+/* The next keys belong to a rotation that is over if the target has another signing key. */
+int restore_keys_merge(const char *from, const char *to, struct made *made, struct fault *f)
+{
+	return copy_folder(from, to, "keys", differs(from, to, "keys/sign.key"), made, f);
+}
+
+int restore_beneficiaries(const char *from, const char *to, struct made *made, struct fault *f)
+{
+	return copy_folder(from, to, "private", false, made, f);
+}
+
+const char *const restore_settings_files[] = { "authority.vkey", "tracd.conf", NULL };
+
+int restore_settings(const char *from, const char *to, struct made *made, struct fault *f)
+{
+	char source[PATH_MAX], target[PATH_MAX];
+	for (const char *const *name = restore_settings_files; *name; name++) {
+		if (made_path(from, *name, source, f) < 0 || made_path(to, *name, target, f) < 0 ||
+		    made_copy(made, source, target, TEXT_FILE_MAX, 0640, f) < 0)
 			return -1;
 	}
 	return 0;
-}
-
-int restore_mark(struct made *m, const char *home, struct fault *f)
-{
-	static const char text[] = "from a backup\n";
-	char path[PATH_MAX];
-	if (made_path(home, "restored", path, f) < 0)
-		return -1;
-	if (access(path, F_OK) == 0)
-		return 0;
-	const struct span bytes = { (const uint8_t *)text, sizeof text - 1 };
-	return made_file(m, path, bytes, 0640, f);
-}
-
-int restore_note_entries(struct made *m, const char *home, uint64_t entries, struct fault *f)
-{
-	char path[2][PATH_MAX], text[32];
-	const int size = snprintf(text, sizeof text, "%llu\n", (unsigned long long)entries);
-	const struct span bytes = { (const uint8_t *)text, (size_t)size };
-	if (made_path(home, RESTORED_ENTRIES, path[0], f) < 0 ||
-	    made_path(home, RESTORED_UNCOUNTED, path[1], f) < 0)
-		return -1;
-	unlink(path[0]);
-	unlink(path[1]);
-	return made_file(m, path[0], bytes, 0640, f) < 0 ? -1
-		: made_file(m, path[1], (struct span){ bytes.data, 0 }, 0640, f);
 }

@@ -1,31 +1,19 @@
-/* Restores the keys of a node, from a folder with copies or from keys.sealed. */
+/* Copies the keys and the settings of a node between directories that have the layout of a home.
+ * Existing files are never replaced. */
 #ifndef TRAC_BACKUP_RESTORE_KEYS_H
 #define TRAC_BACKUP_RESTORE_KEYS_H
 
 #include "cli/backup/backup_made.h"
-#include "cli/node/sealed_keys.h"
 
-struct restoring_keys {
-	const char *home;
-	const char *from;                /* --keys: a folder or a file; may be NULL */
-	const char *backup_keys;         /* its sealed keys, or ""; NULL: there is no backup */
-	const char *passphrase_file;     /* NULL: ask in the terminal */
-	struct made *made;
+/* Takes the key files that a person has copied to a directory. */
+int restore_keys_import(const char *copies, const char *to, struct fault *f);
+/* Copies keys/. made may be NULL, here and below. */
+int restore_keys_merge(const char *from, const char *to, struct made *made, struct fault *f);
+/* Copies private/, the keys of beneficiaries. */
+int restore_beneficiaries(const char *from, const char *to, struct made *made, struct fault *f);
 
-	/* results */
-	bool unsealed;                   /* from a keys.sealed file, which held: */
-	struct sealed_count sealed;
-	char sealed_path[PATH_MAX];
-	bool has_private;                /* the home already had private/, which stays as it is */
-};
-
-/* Existing keys in the home are not replaced. */
-int restore_keys(struct restoring_keys *k, struct fault *f);
-/* Marks the home as restored: tracd signs nothing in it until its peers have said what they
- * hold. */
-int restore_mark(struct made *m, const char *home, struct fault *f);
-/* Notes how many of the node's own entries the backup had, from which tracd counts the private data
- * that was lost (store/home/saved.h). */
-int restore_note_entries(struct made *m, const char *home, uint64_t entries, struct fault *f);
+/* The list ends with NULL. */
+extern const char *const restore_settings_files[];
+int restore_settings(const char *from, const char *to, struct made *made, struct fault *f);
 
 #endif

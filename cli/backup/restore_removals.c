@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "cli/backup/manifest.h"
-#include "cli/core/home/home.h"
+#include "cli/core/home/drive_files.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
@@ -35,7 +35,7 @@ static int64_t backup_time(const char *folder)
 	const char *slash = strrchr(folder, '/');
 	struct civil named;
 	struct stat s;
-	const int64_t written_ms = home_path(folder, "data.mdb", path) && stat(path, &s) == 0
+	const int64_t written_ms = backup_find_data(folder, path) && stat(path, &s) == 0
 					   ? s.st_mtime * INT64_C(1000)
 					   : clock_now_ms();
 	snprintf(day, sizeof day, "%.10s", slash ? slash + 1 : folder);

@@ -17,32 +17,12 @@
 #include "proto/base/shell.h"
 #include "store/home/settings.h"
 
-/* Where tracd-backup.service writes. */
-#define NIGHTLY_BACKUPS "/var/backups/tracd"
-
-static int make_folders(struct made *m, const char *home, struct fault *f)
-{
-	static const char *const name[] = { "", "/keys", "/store" };
-	char path[PATH_MAX + 8];
-	int rc = 0;
-	for (unsigned i = 0; rc == 0 && i < sizeof name / sizeof *name; i++) {
-		snprintf(path, sizeof path, "%s%s", home, name[i]);
-		rc = made_folder(m, path, f);
-	}
-	return rc;
-}
-
 static int refuse_used(const char *home, struct fault *f)
 {
-	static const char *const name[] = { "tracd.conf", "store/data.mdb" };
-	char path[PATH_MAX];
-	for (unsigned i = 0; i < sizeof name / sizeof *name; i++) {
-		if (home_path(home, name[i], path) && access(path, F_OK) == 0)
-			return fault_set(f, FAULT_REFUSED,
-				"%s already exists, and a node is never overwritten. Restore into "
-				"an empty directory", path);
-	}
-	return 0;
+	if (!made_exists(home, "tracd.conf"))
+		return 0;
+	return fault_set(f, FAULT_REFUSED, "%s/tracd.conf already exists, and a node is never "
+			 "overwritten. Restore into an empty directory", home);
 }
 
 /* The keys are in place: trac init makes the rest, as after a restore that was interrupted. */
@@ -88,7 +68,7 @@ static bool is_authority(const char *home)
 	return settings_read(&set, home, &ignored) == 0 && set.role == TRAC__ROLE__AUTHORITY;
 }
 
-static int restored_print(struct context *c, const struct restoring_keys *k, const char *backup,
+static int restored_print(struct context *c, const struct opened *k, const char *backup,
 			  struct fault *f)
 {
 	char advice[SAID_ROOM], command[COMMAND_MAX];
@@ -123,42 +103,46 @@ static int restored_print(struct context *c, const struct restoring_keys *k, con
 	return 0;
 }
 
-int restore_sealed(struct context *c, const struct arguments *a, const char *sealed,
-		   struct fault *f)
+int restore_opened_keys(struct context *c, struct restore_home *h, struct opened *o,
+			struct fault *f)
 {
-	struct made made = { .stayed = json_array() };
-	struct restoring_keys k = {
-		.home = c->home, .from = sealed, .made = &made,
-		.passphrase_file = given(a, "passphrase-file"),
-	};
-	char conf[PATH_MAX], backup[PATH_MAX];
-	int rc = refuse_used(c->home, f);
-	if (rc == 0)
-		rc = make_folders(&made, c->home, f);
-	if (rc == 0)
-		rc = restore_keys(&k, f);
-	const bool is_whole = rc == 0 && home_path(c->home, "tracd.conf", conf)
-			      && access(conf, F_OK) == 0;
-	if (rc == 0 && !is_whole && !a->count)
-		rc = fault_set(f, FAULT_USAGE, "this key file comes from an older version, and "
-					       "does not identify its node. Repeat the command "
-					       "with workshop, hub or authority as its argument "
-					       "(as in trac restore hub), and add the options that "
-					       "you gave to trac init");
-	if (rc == 0 && is_whole)
-		rc = restore_mark(&made, c->home, f);
-	if (rc == 0 && is_whole)
-		rc = restore_note_entries(&made, c->home, 0, f);
-	if (rc == 0)
-		rc = made_keep(&made, f);
-	else
-		made_undo(&made);
-	json_decref(made.stayed);
-	if (rc < 0)
+	char backup[PATH_MAX];
+	if (restore_home_begin(h, f) < 0 || restore_home_keys(h, o, f) < 0 ||
+	    restore_settings(o->staging.path, c->home, &h->made, f) < 0 ||
+	    restore_home_mark(h, f) < 0 || restore_home_note_entries(h, 0, f) < 0 ||
+	    restore_home_commit(h, o, f) < 0)
 		return -1;
-	if (!is_whole)
-		return restore_older(c, a, f);
-	const bool has_backup = find_backup(c->home, sealed, backup);
-	return restored_print(c, &k, has_backup ? backup : NULL, f) < 0 ? -1
+	opened_close(o);
+	const bool has_backup = !o->backup && find_backup(c->home, o->named_keys, backup);
+	return restored_print(c, o, has_backup ? backup : NULL, f) < 0 ? -1
 		: restore_finish(c, !has_backup, f);
+}
+
+static int restore_without_settings(struct context *c, const struct arguments *a,
+				    struct restore_home *h, struct opened *o, struct fault *f)
+{
+	if (!a->count)
+		return fault_set(f, FAULT_USAGE, "this key file comes from an older version, and "
+						 "does not identify its node. Repeat the command "
+						 "with workshop, hub or authority as its argument "
+						 "(as in trac restore hub), and add the options that "
+						 "you gave to trac init");
+	if (restore_home_begin(h, f) < 0 || restore_home_keys(h, o, f) < 0 ||
+	    restore_home_commit(h, o, f) < 0)
+		return -1;
+	opened_close(o);
+	return restore_older(c, a, f);
+}
+
+int restore_sealed(struct context *c, const struct arguments *a, struct opened *o, struct fault *f)
+{
+	struct restore_home h;
+	int rc = restore_home_open(&h, c->home, f) < 0 || refuse_used(c->home, f) < 0 ? -1
+		: opened_open(o, f);
+	if (rc == 0)
+		rc = made_exists(o->staging.path, "tracd.conf") ? restore_opened_keys(c, &h, o, f)
+			: restore_without_settings(c, a, &h, o, f);
+	opened_close(o);
+	restore_home_close(&h);
+	return rc;
 }

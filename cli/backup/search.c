@@ -9,12 +9,12 @@
 #include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_dated.h"
 #include "cli/backup/backup_private.h"
+#include "cli/backup/sealed_keys.h"
 #include "cli/core/home/drives.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
-#include "cli/node/sealed_keys.h"
 #include "proto/base/array.h"
 #include "proto/event/event.h"
 #include "proto/tree/digest.h"
@@ -70,8 +70,9 @@ static void read_keys(struct place *p)
 
 static int add_place(struct places *all, const FTSENT *e, bool is_inside, struct fault *f)
 {
-	const bool has_backup = made_exists(e->fts_path, "data.mdb")
-				&& made_exists(e->fts_path, "tracd.conf");
+	const bool has_backup = made_exists(e->fts_path, SEALED_BACKUP)
+				|| (made_exists(e->fts_path, "data.mdb")
+				    && made_exists(e->fts_path, "tracd.conf"));
 	if (!has_backup && !made_exists(e->fts_path, SEALED_KEYS))
 		return 0;
 	char *path = ARRAY_MORE(all->place, all->count, all->capacity) ? strdup(e->fts_path) : NULL;
@@ -141,11 +142,11 @@ static bool is_same_node(const struct place *a, const struct home *of_a, const s
 static int identify(const struct places *all, const char *directory, struct home *node,
 		    struct fault *f)
 {
-	char last[PATH_MAX];
+	char last[PATH_MAX], data[PATH_MAX];
 	const struct place *first = NULL;
 	struct home other;
 	const char *own = dated_previous(directory, NULL, last) ? last : directory;
-	if (made_exists(own, "data.mdb") && archive_read_node(own, node, f) == 0)
+	if (backup_find_data(own, data) && archive_read_node(own, node, f) == 0)
 		return 1;
 	for (unsigned i = 0; i < all->count; i++) {
 		const struct place *p = &all->place[i];
@@ -177,14 +178,19 @@ static void follow_join(const struct places *all, struct home *node)
 
 /* --- ordering --- */
 
-/* Nobody has confirmed that an interrupted backup reached the disk, so it is verified first. */
+/* Nobody has confirmed that an interrupted backup reached the disk, so it is verified first. An
+ * encrypted one was read back before it got its name. */
 static bool is_readable(const char *folder)
 {
 	char store[PATH_MAX];
 	struct private_counts counts;
 	struct fault ignored;
 	struct home node;
-	struct backup b = { .authority = &node.authority, .own = &node.self.key };
+	struct backup b = {
+		.name = folder, .authority = &node.authority, .own = &node.self.key, .keyless = true
+	};
+	if (made_exists(folder, SEALED_BACKUP))
+		return true;
 	return home_path(folder, "data.mdb", store)
 	       && home_read_keyless(folder, &node, &ignored) == 0
 	       && store_backup_look(&b, store, &ignored) == 0
@@ -246,7 +252,7 @@ static bool is_earlier(struct timespec a, struct timespec b)
 	return a.tv_sec != b.tv_sec ? a.tv_sec < b.tv_sec : a.tv_nsec < b.tv_nsec;
 }
 
-/* Each dated backup copies the keys of the one before, so the oldest copy dates them. */
+/* Up to 1.6.0, a dated backup copied the keys of the last one, so the oldest copy dates them. */
 static struct timespec first_sealed(const struct places *all, const struct place *p)
 {
 	struct timespec first = p->sealed;
@@ -303,6 +309,14 @@ static void choose_only_keys(struct backup_search *s, const struct places *all)
 
 /* --- the search --- */
 
+/* Such a backup is listed as damaged, instead of being passed over in silence. */
+static bool has_lost_label(const struct place *p)
+{
+	struct backup_label label;
+	return p->is_inside && made_exists(p->path, SEALED_BACKUP)
+	       && !backup_label_read(p->path, &label);
+}
+
 static int search(struct backup_search *s, struct places *all, const struct home *node,
 		  struct fault *f)
 {
@@ -317,7 +331,7 @@ static int search(struct backup_search *s, struct places *all, const struct home
 		follow_join(all, &s->node);
 	for (unsigned i = 0; is_identified && i < all->count; i++) {
 		const struct place *p = &all->place[i];
-		if (p->has_backup && saved_is_of(p->path, &s->node)
+		if (p->has_backup && (saved_is_of(p->path, &s->node) || has_lost_label(p))
 		    && add_backup(s, p->path, f) < 0)
 			return -1;
 	}

@@ -7,6 +7,9 @@
 #include "cli/core/home/home.h"
 #include "cli/terminal/verb.h"
 
+/* tracd-backup.service writes here. */
+#define NIGHTLY_BACKUPS "/var/backups/tracd"
+
 struct found_backup {
 	char *path;
 	enum backup_state state;

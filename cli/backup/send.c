@@ -10,11 +10,11 @@
 
 #include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_attachments.h"
-#include "cli/backup/backup_private.h"
+#include "cli/backup/sealed_backup.h"
+#include "cli/backup/sealed_keys.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/program.h"
-#include "cli/node/sealed_keys.h"
 #include "proto/base/array.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
@@ -23,7 +23,6 @@
 
 #define PART ".part"
 #define HELD ".held"
-#define PRIVATE_LINE "private "
 #define SENDING "sending"
 /* Where it is read back to. */
 #define BACK "back"
@@ -121,21 +120,6 @@ static int list_there(struct sending *s, struct fault *f)
 	return rc;
 }
 
-/* An interrupted sftp fails here, so that no half file goes on into the new backup. */
-static int fetch_keys(struct sending *s, struct fault *f)
-{
-	char commands[2 * DATED_SIZE + 60];
-	unsigned last = 0;
-	if (s->count == 0)
-		return 0;
-	for (unsigned i = 1; i < s->count; i++)
-		last = dated_is_named_later(&s->there[i], &s->there[last]) ? i : last;
-	snprintf(commands, sizeof commands, "-get %s/" SEALED_KEYS " %s/" SEALED_KEYS "\n",
-		 s->there[last].name, s->name);
-	s->sftp.file_max = SEALED_KEYS_MAX;
-	return sftp_do(&s->sftp, commands, f);
-}
-
 int send_begin(struct sending *s, const char *home, const struct home *h, const struct remote *to,
 	       struct fault *f)
 {
@@ -154,9 +138,7 @@ int send_begin(struct sending *s, const char *home, const struct home *h, const 
 	remote_write(&s->sftp.to, s->name, s->place);
 	if (made_path(s->here, s->name, s->made, f) < 0)
 		return -1;
-	if (mkdir(s->made, 0700) < 0)
-		return folder_fault(f, s->made, "cannot be created");
-	return fetch_keys(s, f);
+	return made_folder(NULL, s->made, f);
 }
 
 /* --- the new one --- */
@@ -181,21 +163,15 @@ static int compare(const struct sending *s, struct fault *f)
 static int tell_held(const struct sending *s, struct fault *f)
 {
 	char file[PATH_MAX], path[PATH_MAX + sizeof HELD];
-	struct private_held held;
 	struct buffer told;
 	buffer_init(&told, BACKUP_TOLD_MAX);
 	snprintf(path, sizeof path, "%s" HELD, s->made);
-	int rc = made_path(s->made, "data.mdb", file, f);
+	int rc = made_path(s->made, SEALED_BACKUP, file, f);
 	if (rc == 0)
-		rc = store_backup_describe(&s->home->self.key, file, &told, f);
+		rc = sealed_backup_read_text(file, &told, f);
 	if (rc == 0)
-		rc = private_read_held(s->made, &held, f);
-	if (rc == 0) {
-		told.used--;           /* the NUL */
-		write_format(&told, PRIVATE_LINE "%lld %lld %lld\n", (long long)held.state.origin,
-			     (long long)held.state.changes, (long long)held.state.mark);
-		rc = file_write(path, (struct span){ told.data, told.used }, 0600, FILE_REPLACE, f);
-	}
+		rc = file_write(path, (struct span){ told.data, told.used - 1 }, 0600,
+				FILE_REPLACE, f);
 	buffer_clear(&told);
 	return rc;
 }
@@ -240,10 +216,11 @@ static bool is_of_home(const struct sending *s, const char *name)
 }
 
 /* Judges the files of a copy by their names there, which the last commands have listed. */
-static int covers_files(const struct sending *s, const char *name, struct private_held *old,
-			struct fault *f)
+static int covers_files(const struct sending *s, const struct new_backup *new, const char *name,
+			struct description *held, struct fault *f)
 {
-	bool has_database = false, has_archive = false;
+	struct private_held *old = &held->private;
+	bool has_database = false, has_archive = false, has_passphrase = false;
 	char attachments[PATH_MAX], *rest, *said = strdup((char *)s->sftp.said.data);
 	const size_t size = strlen(name);
 	int rc = said ? made_path(s->made, ATTACHMENTS, attachments, f)
@@ -252,12 +229,12 @@ static int covers_files(const struct sending *s, const char *name, struct privat
 	     line = strtok_r(NULL, "\n", &rest)) {
 		if (strncmp(line, name, size) || line[size] != '/')
 			continue;
-		has_database |= !strcmp(line + size + 1, PRIVATE_FILE);
+		has_database |= !strcmp(line + size + 1, PRIVATE_FILE) ||
+				!strcmp(line + size + 1, SEALED_BACKUP);
 		has_archive |= !strcmp(line + size + 1, ARCHIVE_FILE);
 		old->has_old_files |= private_is_old_file(line + size + 1);
-		if (!strcmp(line + size + 1, SEALED_KEYS))
-			rc = saved_covers_keys(s->made, f);
-		else if (!strncmp(line + size + 1, ATTACHMENTS "/", sizeof ATTACHMENTS))
+		has_passphrase |= !strcmp(line + size + 1, SEALED_KEYS);
+		if (!strncmp(line + size + 1, ATTACHMENTS "/", sizeof ATTACHMENTS))
 			rc = attachments_cover_one(line + size + 1 + sizeof ATTACHMENTS,
 						   attachments, f);
 		else if (saved_is_foreign(line + size + 1))
@@ -272,7 +249,9 @@ static int covers_files(const struct sending *s, const char *name, struct privat
 						   "Delete the backup if you no longer need it",
 						   name);
 	old->state.changes = has_database ? old->state.changes : 0;
-	return rc < 0 ? -1 : private_covers(s->home_path, old, f);
+	if (rc < 0 || private_covers(s->home_path, old, f) < 0)
+		return -1;
+	return coverage_check_access(new, held->label.code_id, has_passphrase, f);
 }
 
 /* Fetches the descriptions of all older copies. */
@@ -299,72 +278,53 @@ static int read_held(const struct sending *s, const char *name, struct buffer *o
 	return out->failed ? fault_set(f, FAULT_LIMIT, "out of memory") : 1;
 }
 
-/* Parses a description, and cuts its line on the private database off. Without that line,
- * state.changes is -1. */
-static struct private_held parse_held(char *text)
-{
-	struct private_held held = { .state.changes = -1 };
-	const char *number = strchr(text, ' ');
-	char *line = strstr(text, "\n" PRIVATE_LINE), *next;
-	held.own_entries = number ? strtoull(number, NULL, 10) : 0;
-	if (!line)
-		return held;
-	held.state.origin = strtoll(line + sizeof PRIVATE_LINE, &next, 10);
-	held.state.changes = strtoll(next, &next, 10);
-	held.state.mark = strtoll(next, &next, 10);
-	if (*next != '\n')
-		held.state.changes = -1;
-	*line = '\0';
-	return held;
-}
-
 static void read_content(const struct sending *s, struct dated *d)
 {
 	struct buffer text;
+	struct description held;
 	struct fault ignored;
 	buffer_init(&text, BACKUP_TOLD_MAX);
-	d->is_known = read_held(s, d->name, &text, &ignored) > 0;
-	if (d->is_known) {
-		const struct private_held held = parse_held((char *)text.data);
-		d->own_entries = held.own_entries;
-		d->private_origin = held.state.origin;
-		d->private_changes = held.state.changes;
+	if (read_held(s, d->name, &text, &ignored) > 0) {
+		coverage_parse((char *)text.data, &held);
+		dated_take(d, &held);
 	}
 	buffer_clear(&text);
 }
 
 /* Whether the new backup lacks nothing of a copy there, which is not fetched for that. */
-static int covers_there(struct sending *s, const char *name, struct fault *f)
+static int covers_there(struct sending *s, const struct new_backup *new, const char *name,
+			struct fault *f)
 {
-	char commands[2 * DATED_SIZE + 80], file[PATH_MAX];
-	struct private_held old = { .state.changes = -1 };
+	char commands[2 * DATED_SIZE + 80];
+	struct description old = { .private.state.changes = -1 };
 	struct buffer held;
 	snprintf(commands, sizeof commands, "-ls -1 %s\n-ls -1 %s/" ATTACHMENTS "\n", name, name);
-	if (made_path(s->made, "data.mdb", file, f) < 0 || sftp_do(&s->sftp, commands, f) < 0)
+	if (sftp_do(&s->sftp, commands, f) < 0)
 		return -1;
 	buffer_init(&held, BACKUP_TOLD_MAX);
 	int rc = read_held(s, name, &held, f);
 	if (rc > 0)
-		old = parse_held((char *)held.data);
-	old.is_of_home = is_of_home(s, name);
+		coverage_parse((char *)held.data, &old);
+	old.private.is_of_home = is_of_home(s, name);
 	if (rc > 0)
-		rc = store_backup_covers_told(&s->home->self.key, (char *)held.data, name, file, f);
-	else if (rc == 0 && !old.is_of_home)
+		rc = coverage_check_store(new, old.store, name, f);
+	else if (rc == 0 && !old.private.is_of_home)
 		rc = fault_set(f, FAULT_REFUSED, "this backup dates from before the node was "
 						 "restored, so it may hold data that the node no "
 						 "longer has. If you are sure that nothing is "
 						 "missing, delete the backup by hand on the remote "
 						 "machine");
 	buffer_clear(&held);
-	return rc == 0 ? covers_files(s, name, &old, f) : rc;
+	return rc == 0 ? covers_files(s, new, name, &old, f) : rc;
 }
 
-static int prune_one(struct sending *s, const char *name, struct fault *f)
+static int prune_one(struct sending *s, const struct new_backup *new, const char *name,
+		     struct fault *f)
 {
-	return covers_there(s, name, f) < 0 ? -1 : remove_there(s, name, f);
+	return covers_there(s, new, name, f) < 0 ? -1 : remove_there(s, name, f);
 }
 
-void send_prune(struct sending *s, struct dated_keep keep, dated_told *told, void *ctx)
+void send_prune(struct sending *s, const struct pruning *p, struct dated_keep keep)
 {
 	char place[sizeof s->place];
 	struct fault why;
@@ -375,9 +335,9 @@ void send_prune(struct sending *s, struct dated_keep keep, dated_told *told, voi
 	for (unsigned i = 0; i < s->count; i++) {
 		if (!dated_is_due(s->there, s->count, i, keep))
 			continue;
-		const int rc = has_held ? prune_one(s, s->there[i].name, &why) : -1;
+		const int rc = has_held ? prune_one(s, p->new, s->there[i].name, &why) : -1;
 		remote_write(&s->sftp.to, s->there[i].name, place);
-		told(ctx, place, rc < 0 ? &why : NULL);
+		p->told(p->ctx, place, rc < 0 ? &why : NULL);
 	}
 }
 

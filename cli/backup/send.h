@@ -2,8 +2,7 @@
  * Backups on another machine, which sftp carries there:
  *
  *	FOLDER/MEMBER/2026-12-18/         as trac backup wrote it, and as it was read back
- *	FOLDER/MEMBER/2026-12-18.held     what is in it: store_backup_describe(), and a last line
- *	                                  "private ORIGIN CHANGES MARK" (struct private_state)
+ *	FOLDER/MEMBER/2026-12-18.held     its label and description (coverage.h)
  *	FOLDER/MEMBER/2026-12-18.part/    on its way, or what a broken connection left of one
  *
  * A backup is first made in HOME/sending, which nobody else uses meanwhile.
@@ -28,16 +27,15 @@ struct sending {
 	struct dated *there;                   /* owned */
 };
 
-/* Asks what is there. The folder `made` has the sealed keys of the newest one, if it has any.
- * Root goes on as the owner of the home, whose keys ssh needs. End it with send_end(), also after
- * -1. */
+/* Asks what is there. Root goes on as the owner of the home, whose keys ssh needs. End it with
+ * send_end(), also after -1. */
 int send_begin(struct sending *s, const char *home, const struct home *h, const struct remote *to,
 	       struct fault *f);
 /* Sends the folder `made`, which has so many bytes beside the keys, reads it back, compares, and
  * only then gives it its name there. */
 int send_backup(struct sending *s, uint64_t bytes, struct fault *f);
 /* Keeps the newest there, as dated_prune() does here. Nothing is fetched to be removed. */
-void send_prune(struct sending *s, struct dated_keep keep, dated_told *told, void *ctx);
+void send_prune(struct sending *s, const struct pruning *p, struct dated_keep keep);
 void send_end(struct sending *s);
 
 #endif

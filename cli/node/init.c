@@ -13,7 +13,6 @@
 #include <unistd.h>
 
 #include "cli/core/client/client.h"
-#include "cli/core/home/drive_files.h"
 #include "cli/core/home/home.h"
 #include "cli/core/node/communes.h"
 #include "cli/core/output/clock.h"
@@ -24,7 +23,7 @@
 #include "cli/core/output/text.h"
 #include "cli/node/conf_file.h"
 #include "cli/node/peers.h"
-#include "cli/node/sealed_keys.h"
+#include "cli/node/recovery_sheet.h"
 #include "cli/node/standalone.h"
 #include "cli/node/statement.h"
 #include "cli/terminal/person.h"
@@ -37,8 +36,9 @@
 #include "proto/members/standalone.h"
 #include "proto/wire/member.pb-c.h"
 #include "store/files/keyfile.h"
-#include "store/files/owner.h"
+#include "store/files/recovery.h"
 #include "store/home/address.h"
+#include "store/home/saved.h"
 
 /* --- the plan: all parts are collected and checked before anything is created --- */
 
@@ -543,7 +543,7 @@ static int confirm_commune(struct plan *p, struct context *c, bool asks, struct 
 /* --- the folder of the new node --- */
 
 #define CONF_MAX 16384
-#define MADE_MAX 10
+#define MADE_MAX 11
 
 struct making {
 	struct plan *plan;
@@ -610,6 +610,15 @@ static int make_key(struct making *k, const char *name, const uint8_t key[32], s
 	if (keyfile_create(path, key, f) < 0)
 		return -1;
 	k->made_count++;
+	return 0;
+}
+
+static int make_code(struct making *k, struct fault *f)
+{
+	const bool is_new = access(making(k, RECOVERY_KEY_PATH), F_OK) < 0;
+	if (recovery_create(k->home, f) < 0)
+		return -1;
+	k->made_count += is_new;
 	return 0;
 }
 
@@ -717,7 +726,7 @@ static int refuse_used(struct making *k, bool unfinished, struct fault *f)
 static int home_prepare(struct making *k, struct fault *f)
 {
 	struct stat s;
-	if (service_prepare(k, f) < 0)
+	if (saved_refuse_unfinished(k->home, f) < 0 || service_prepare(k, f) < 0)
 		return -1;
 	if (lstat(k->home, &s) < 0)
 		return make_folder(k, "", f);
@@ -749,7 +758,7 @@ static int home_fill(struct making *k, const struct buffer *vkey, const struct b
 		return -1;
 	if (hub && make_key(k, "keys/cosign.key", p->cosign, f) < 0)
 		return -1;
-	if (make_file(k, "authority.vkey", vkey, f) < 0 ||
+	if (make_code(k, f) < 0 || make_file(k, "authority.vkey", vkey, f) < 0 ||
 	    (k->restores && make_file(k, "restored", vkey, f) < 0))
 		return -1;
 	return make_file(k, "tracd.conf", conf, f);
@@ -802,67 +811,6 @@ static int plan_make(struct plan *p, const char *home, bool restores, struct fau
 	return rc;
 }
 
-/* --- its keys, sealed on another disk from the first day --- */
-
-/* Makes FOLDER/tracd-NAME/keys.sealed: a stick may have the keys of many nodes. */
-static int seal_to(const struct plan *p, const char *home, const char *folder, char place[PATH_MAX],
-		   struct fault *f)
-{
-	char passphrase[PASSPHRASE_MAX + 1], whole[PATH_MAX], path[PATH_MAX], name[NAME_MAX + 1];
-	struct sealed_keys sealed = { 0 };
-	struct owner was;
-	drive_name_folder(&p->home, name);
-	if (!realpath(folder, whole) || !home_path(whole, name, place) ||
-	    !home_path(place, SEALED_KEYS, path))
-		return fault_set(f, FAULT_INPUT, "the directory %s does not exist. Check that the "
-						 "disk is mounted", safe(folder));
-	if (saved_together(home, whole))
-		return fault_set(f, FAULT_INPUT, "%s is on the same disk as this node, and would "
-						 "be lost with it. Choose a directory on another "
-						 "disk", safe(whole));
-	if (passphrase_get(NULL, true, passphrase, f) < 0)
-		return -1;
-	int rc = sealed_keys_make(home, passphrase, &sealed, f);
-	explicit_bzero(passphrase, sizeof passphrase);
-	owner_enter(&was, place);
-	if (rc == 0 && mkdir(place, 0700) < 0 && errno != EEXIST)
-		rc = fault_set(f, FAULT_IO, "%s: cannot be created: %s", place, strerror(errno));
-	if (rc == 0)
-		rc = file_write(path, (struct span){ (uint8_t *)sealed.bytes, sealed.size }, 0600,
-				FILE_KEEP, f);
-	owner_leave(&was);
-	free(sealed.bytes);
-	return rc;
-}
-
-/* Asks until they are sealed, or shall be later. */
-static void offer_seal(struct context *c, const struct plan *p)
-{
-	char folder[ANSWER_MAX], place[PATH_MAX], text[FAULT_TEXT_MAX];
-	struct fault f;
-	if (c->json || c->quiet || !person_is_there(c->out))
-		return;
-	/* home_prepare() went on as the owner of the home, who may not write to a stick */
-	if (getuid() == 0 && (seteuid(0) < 0 || setegid(0) < 0))
-		return;
-	said_print(c->out, "", _("If this machine's disk fails, the node can be restored only with "
-				 "its keys. Save a copy of them now, encrypted with a passphrase, "
-				 "on a USB drive or another disk."));
-	for (;;) {
-		fputs(_("Directory for the copy of the keys, for example /media/usb (Enter: "
-			"later): "), c->out);
-		fflush(c->out);
-		if (person_answer(folder, &f) < 0 || !*folder)
-			return;
-		if (seal_to(p, c->home, folder, place, &f) == 0)
-			break;
-		fprintf(c->out, "  %s\n", lang_fault(&f, text));
-	}
-	home_note_saved(c->home, "last-keys", place);
-	fprintf(c->out, _("The encrypted keys are in %s. Keep the passphrase elsewhere.\n"),
-			safe(place));
-}
-
 /* --- the verb --- */
 
 static void print_standalone(struct context *c, const struct plan *p, bool started)
@@ -882,23 +830,25 @@ static void print_standalone(struct context *c, const struct plan *p, bool start
 	else
 		wrap_format(c->out, _("To open the app, run: %sweb\n"), home_trac_command(c->home, trac));
 	wrap_format(c->out, _("No other machine has a copy of this workshop's data. Back up to a "
-			      "USB drive with: %sbackup --keys DIR\n"),
+			      "USB drive with: %sbackup DIR\n"),
 			    home_trac_command(c->home, trac));
 }
 
-static int print_made(struct context *c, const struct plan *p, bool restored, bool started,
+enum made_home { HOME_CREATED, HOME_RESTORED, HOME_CONVERTED };
+
+static int print_made(struct context *c, const struct plan *p, enum made_home how, bool started,
 		      struct fault *f)
 {
 	const struct member *m = &p->home.self;
 	char join[JOIN_MAX + 1];
 	join_line(m, join);
 	if (c->json) {
-		return json_print(c->out,
-				  json_pack("{s:s, s:s, s:s, s:s, s:s, s:o}", "home", c->home,
-					    "network", p->home.network, "member", p->home.self.name,
-					    "authority_vkey", p->vkey, "sign_vkey", p->sign_vkey,
-					    "join_address", json_text(join)),
-				  f);
+		json_t *made = json_pack("{s:s, s:s, s:s, s:s, s:s, s:o}", "home", c->home,
+					 "network", p->home.network, "member", p->home.self.name,
+					 "authority_vkey", p->vkey, "sign_vkey", p->sign_vkey,
+					 "join_address", json_text(join));
+		const int rc = how == HOME_CREATED ? recovery_sheet_json(c->home, made, f) : 0;
+		return json_print(c->out, made, f) < 0 ? -1 : rc;
 	}
 	if (p->standalone) {
 		print_standalone(c, p, started);
@@ -916,7 +866,7 @@ static int print_made(struct context *c, const struct plan *p, bool restored, bo
 		char trac[COMMAND_MAX];
 		if (!started)
 			service_print_start(c);
-		if (!restored) {
+		if (how != HOME_RESTORED) {
 			if (p->home.self.role == TRAC__ROLE__AUTHORITY)
 				fprintf(c->out, _("To add a workshop, run: %sinvite NAME\n"),
 					home_trac_command(c->home, trac));
@@ -975,12 +925,13 @@ static int create_home(struct plan *p, struct context *c, const struct arguments
 	if ((!keys && confirm_commune(p, c, asks, f) < 0) || plan_keys(p, keys, f) < 0 ||
 	    plan_make(p, c->home, keys != NULL, f) < 0)
 		return -1;
+	const bool offers = asks || (!given(a, "yes") && person_typed_command(c->out));
 	const enum service_start start = p->standalone && !keys ? START_ALWAYS : START_IN_TERMINAL;
 	const int started = service_set_up(c, start, f);
-	/* The node must be complete by now, because a person may interrupt this question. */
-	if (!keys && asks && !p->standalone)
-		offer_seal(c, p);
-	return print_made(c, p, keys != NULL, started != 0, f) < 0 || started < 0 ? -1 : 0;
+	if (print_made(c, p, keys ? HOME_RESTORED : HOME_CREATED, started != 0, f) < 0 ||
+	    (!keys && recovery_welcome(c, offers, f) < 0))
+		return -1;
+	return started < 0 ? -1 : 0;
 }
 
 /* --- a home that is or was standalone --- */
@@ -1074,7 +1025,7 @@ static int convert_home(struct plan *p, struct context *c, const struct argument
 	} else if (join_network(p, c, given(a, "yes") != NULL, f) < 0) {
 		return -1;
 	}
-	if (print_made(c, p, false, is_running(c->home), f) < 0)
+	if (print_made(c, p, HOME_CONVERTED, is_running(c->home), f) < 0)
 		return -1;
 	if (!p->standalone)
 		standalone_advise_backup(c);
@@ -1116,12 +1067,9 @@ static int create_member(struct plan *p, struct context *c, const struct init_me
 		return plan_given(p, &a, f) < 0 ? -1 : join_network(p, c, m->yes, f);
 	if (plan_given(p, &a, f) < 0 || (asks && plan_ask(p, c, &a, f) < 0) ||
 	    plan_is_whole(p, f) < 0 ||
-	    confirm_commune(p, c, asks, f) < 0 || plan_keys(p, NULL, f) < 0 ||
-	    plan_make(p, c->home, false, f) < 0)
+	    confirm_commune(p, c, asks, f) < 0 || plan_keys(p, NULL, f) < 0)
 		return -1;
-	if (asks)
-		offer_seal(c, p);
-	return 0;
+	return plan_make(p, c->home, false, f);
 }
 
 int init_member(struct context *c, const struct init_member *m, struct fault *f)
@@ -1158,9 +1106,8 @@ const struct verb verb_init = {
 		     "tracd.conf, authority.vkey, store/, and the secret keys in keys/. An "
 		     "existing\n"
 		     "node is never overwritten. In a terminal, the command asks questions if a\n"
-		     "required option is missing. Except for a standalone workshop, it also "
-		     "offers\n"
-		     "to save an encrypted copy of the keys on another disk.\n\n"
+		     "required option is missing. It then shows the recovery code, which\n"
+		     "opens the node's backups, and offers to make a first one.\n\n"
 		     "To set up the installed tracd service, run the command with sudo and "
 		     "without\n"
 		     "--home. The node then belongs to the user tracd, and your account gets access\n"
@@ -1175,6 +1122,7 @@ const struct verb verb_init = {
 		     "  sudo trac init\n"
 		     "  sudo trac init standalone --name \"Envie Strasbourg\" --commune 67482"),
 	.json = "{\"home\", \"network\", \"member\", \"authority_vkey\", \"sign_vkey\",\n"
-		" \"join_address\": string or null}",
+		" \"join_address\": string or null};\n"
+		" for a new node also {\"recovery_code\", \"recovery_code_id\": string}",
 	.option = option, .least = 0, .most = 1, .run = init_home,
 };

@@ -19,6 +19,7 @@
 #include "cli/core/output/text.h"
 #include "cli/node/init.h"
 #include "cli/node/join.h"
+#include "cli/node/recovery_sheet.h"
 #include "cli/node/standalone.h"
 #include "cli/terminal/wrap.h"
 #include "proto/base/shell.h"
@@ -74,8 +75,8 @@ static int remove_file(void *folder, const char *name)
 /* Removes the files of a home that this command created, unless tracd has run in it. */
 static void discard_home(const char *home)
 {
-	static const char *const names[] = { "tracd.conf", "authority.vkey", "last-keys",
-					     "store",      "keys",           UNFINISHED };
+	static const char *const names[] = { "tracd.conf", "authority.vkey", "store", "keys",
+					     UNFINISHED };
 	char path[PATH_MAX];
 	struct owner was;
 	if (has_file(home, "store/data.mdb") || !home_path(home, "keys", path))
@@ -296,8 +297,7 @@ static int finish(struct context *c, const struct join *j, struct fault *f)
 	char authority[VKEY_TEXT_MAX], key[VKEY_TEXT_MAX], marker[PATH_MAX];
 	struct fault ignored;
 	struct home h;
-	if (home_path(c->home, UNFINISHED, marker))
-		unlink(marker);
+	const bool is_new = home_path(c->home, UNFINISHED, marker) && unlink(marker) == 0;
 	if (home_read(c->home, &h, f) < 0 || join_add_peer(c->home, j->peer, f) < 0)
 		return -1;
 	verifier_format(&h.authority, authority);
@@ -317,21 +317,22 @@ static int finish(struct context *c, const struct join *j, struct fault *f)
 	const int started = service_set_up(c, START_ALWAYS, f);
 	if (started < 0)
 		return -1;
-	if (c->json)
-		return json_print(c->out,
-				  json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b, s:b}", "home",
-					    c->home, "network", h.network, "member", h.self.name,
-					    "authority_vkey", authority, "sign_vkey", key, "peer",
-					    j->peer, "admitted", is_admitted, "running",
-					    was_running || started),
-				  f);
+	if (c->json) {
+		json_t *joined = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b, s:b}", "home",
+					   c->home, "network", h.network, "member", h.self.name,
+					   "authority_vkey", authority, "sign_vkey", key, "peer",
+					   j->peer, "admitted", is_admitted, "running",
+					   was_running || started);
+		const int rc = is_new ? recovery_sheet_json(c->home, joined, f) : 0;
+		return json_print(c->out, joined, f) < 0 ? -1 : rc;
+	}
 	if (!c->quiet)
 		print_advice(c, &h, was_running || started);
 	if (j->is_converted && is_admitted && (was_running || started) && !j->yes)
 		standalone_offer_backup(c);
 	if (j->is_converted)
 		standalone_advise_backup(c);
-	return 0;
+	return is_new ? recovery_welcome(c, !j->yes, f) : 0;
 }
 
 static int check_access(const char *home, struct fault *f)

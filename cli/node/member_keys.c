@@ -52,10 +52,8 @@ static void advise(const struct context *c, const struct rotation *q)
 	base64_write(key, q->sign_key, KEY_SIZE);
 	fprintf(stderr,
 		_("The new signing key is: %s\n"
-		  "Back up keys/ now, including the .next files, which hold the new keys. Once the "
-		  "authority\n"
-		  "approves the new keys, older copies of keys/ are useless. A node that loses its "
-		  "keys must be\n"
+		  "Make a backup now, with trac backup DIR. Once the authority approves the new keys,\n"
+		  "the keys in older backups are useless. A node that loses its keys must be\n"
 		  "revoked and admitted under another name.\n"), key);
 }
 
@@ -533,7 +531,7 @@ static int run_succession(struct context *c, const struct arguments *a, struct f
 				  "guardian sign. Then run trac member succeed with the signed "
 				  "file.\n"), given(a, "output"));
 	if (rc == 0 && !c->quiet && !c->json)
-		fputs(_("Back up the keys now: keys/*.next holds the only copy of the new ones.\n"),
+		fputs(_("Make a backup now, with trac backup DIR: no backup has the new keys.\n"),
 		      stderr);
 	buffer_clear(&note);
 	next_keys_close(&next);

@@ -5,12 +5,12 @@
 #include <unistd.h>
 
 #include "cli/core/client/client.h"
-#include "cli/core/home/drive_files.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/lang.h"
 #include "cli/node/conf_file.h"
 #include "cli/node/init.h"
+#include "cli/node/recovery_sheet.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
 #include "proto/event/kind.h"
@@ -190,14 +190,14 @@ int standalone_return(const char *home, struct fault *f)
 void standalone_advise_backup(const struct context *c)
 {
 	char trac[COMMAND_MAX];
-	struct saved keys;
-	saved_read(c->home, "last-keys", &keys);
-	if (c->json || c->quiet || (keys.at_ms && !keys.predates_join))
+	struct saved copy;
+	saved_read(c->home, "last-copy", &copy);
+	if (c->json || c->quiet || (copy.at_ms && !copy.predates_join))
 		return;
 	wrap_format(
 		c->out,
 		_("Earlier backups would restore this workshop as a standalone one. As a member, "
-		  "it needs a new one. Make it with: %sbackup --keys DIR\n"),
+		  "it needs a new one. Make it with: %sbackup DIR\n"),
 		home_trac_command(c->home, trac));
 }
 
@@ -218,44 +218,10 @@ static bool await_admission(const char *home)
 	return true;
 }
 
-/* Uses the layout of a drive, wherever the disk is mounted. */
-static int back_up_with_keys(struct context *c, const char *disk, struct fault *f)
-{
-	int words;
-	const struct verb *backup = verb_find(c, 1, (char *[]){ "backup" }, &words);
-	char name[NAME_MAX + 1], folder[PATH_MAX], keep[8], days[8], *operand = folder;
-	const struct arguments a = {
-		.given_count = 3,
-		.given = { { "keys", "" }, { "keep", keep }, { "keep-days", days } },
-		.count = 1,
-		.operand = &operand
-	};
-	struct home h;
-	if (home_read_keyless(c->home, &h, f) < 0)
-		return -1;
-	drive_name_folder(&h, name);
-	snprintf(keep, sizeof keep, "%d", DRIVE_KEEP);
-	snprintf(days, sizeof days, "%d", DRIVE_KEEP_DAYS);
-	if (access(disk, F_OK) < 0 || strstr(disk, name) || !home_path(disk, name, folder))
-		snprintf(folder, sizeof folder, "%s", disk);
-	return backup->run(c, &a, f);
-}
-
 void standalone_offer_backup(struct context *c)
 {
-	char folder[ANSWER_MAX], text[FAULT_TEXT_MAX];
-	struct fault f;
-	if (c->json || c->quiet || !person_is_there(c->out) || !await_admission(c->home))
-		return;
-	wrap_format(c->out, "%s\n",
-		    _("Earlier backups would restore this workshop as a standalone one. Make a new "
-		      "backup now, on a USB drive or another disk."));
-	for (;;) {
-		fputs(_("Directory for the backup (Enter: later): "), c->out);
-		fflush(c->out);
-		if (person_answer(folder, &f) < 0 || !*folder
-		    || back_up_with_keys(c, folder, &f) == 0)
-			return;
-		fprintf(c->out, "  %s\n", lang_fault(&f, text));
-	}
+	if (!c->json && !c->quiet && person_is_there(c->out) && await_admission(c->home))
+		recovery_offer_backup(c, _("Earlier backups would restore this workshop as a "
+					   "standalone one. Make a new backup now, on a USB drive "
+					   "or another disk."));
 }

@@ -18,7 +18,7 @@ int standalone_join(struct context *c, const struct plan *p, bool yes, struct fa
 /* Makes a joining home standalone again, under its earlier name. */
 int standalone_return(const char *home, struct fault *f);
 
-/* After joining: in a terminal, asks for a directory and makes a backup with the keys there. */
+/* After joining: in a terminal, asks for a directory and makes a backup there. */
 void standalone_offer_backup(struct context *c);
 /* Prints the command for that backup, unless it has been made. */
 void standalone_advise_backup(const struct context *c);

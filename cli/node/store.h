@@ -19,4 +19,7 @@ void store_told_start(struct store_told *k, struct context *c, const char *what)
 void store_told_sentence(void *ctx, const struct fault *said);
 void store_told_progress(void *ctx, uint64_t entries);
 
+/* A damaged database may keep tracd from starting, so these commands run without the journal. */
+void store_warn_of_journal(const struct context *c);
+
 #endif

@@ -172,5 +172,5 @@ int batch_contributions(struct batch *b, struct fault *f)
 	struct comparing w = { .batch = b };
 	w.failed = blocks_visit(b->txn, b->held->store, compare_block, &w) < 0 || w.failed;
 	return w.failed ? fault_set(f, FAULT_IO, "the counters of the indicators are damaged: run "
-				    "'trac store check --rebuild'") : 0;
+				    "'trac store repair'") : 0;
 }

@@ -16,6 +16,7 @@
 #include "proto/redaction/erases.h"
 #include "proto/tree/tree.h"
 #include "store/files/keyfile.h"
+#include "store/files/recovery.h"
 
 struct keys {
 	const struct settings *settings;
@@ -86,10 +87,13 @@ struct keys *keys_open(const struct settings *settings, struct fault *f)
 	self->settings = settings;
 	if (open_signers(self, f) == 0)
 		self->hash_key = hash_key_open(settings->home, true, f);
-	if (self->hash_key)
-		return self;
-	keys_close(self);
-	return NULL;
+	if (!self->hash_key) {
+		keys_close(self);
+		return NULL;
+	}
+	/* On a full disk, the same code is derived again when it is needed. */
+	recovery_create(settings->home, &(struct fault){ 0 });
+	return self;
 }
 
 void keys_close(struct keys *self)

@@ -166,12 +166,13 @@ int certificates_check(struct server *self, struct fault *f)
 	const int64_t began_ms = clock_mono_ms();
 	snprintf(marker, sizeof marker, "%s/" CERTIFICATES_ACKNOWLEDGED, self->settings->home);
 	const bool is_acknowledged = unlink(marker) == 0;
-	if (is_acknowledged || began_ms >= self->certificates.next_ms) {
-		compare(self, is_acknowledged, &self->certificates.result);
+	if (is_acknowledged || began_ms >= self->health.certificates_next_ms) {
+		compare(self, is_acknowledged, &self->health.certificates);
 		const int64_t took_ms = clock_mono_ms() - began_ms;
-		self->certificates.next_ms = took_ms < BRIEF_MS ? 0
-								: began_ms + PAUSE_FACTOR * took_ms;
+		self->health.certificates_next_ms = took_ms < BRIEF_MS
+							    ? 0
+							    : began_ms + PAUSE_FACTOR * took_ms;
 	}
-	*f = self->certificates.result;
+	*f = self->health.certificates;
 	return f->code ? -1 : 0;
 }

@@ -12,6 +12,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/server/internal.h"
 #include "store/derived/derived.h"
+#include "store/files/recovery.h"
 #include "store/home/saved.h"
 #include "store/home/sql_state.h"
 
@@ -230,10 +231,10 @@ static int check_vouched(struct server *self, struct fault *f)
 				     ? 0
 				     : replication_count_undersigned(self->replication);
 	if (!few)
-		self->few_since_ms = 0;
-	else if (!self->few_since_ms)
-		self->few_since_ms = now_ms;
-	if (!few || now_ms - self->few_since_ms < HOUR_MS)
+		self->health.few_since_ms = 0;
+	else if (!self->health.few_since_ms)
+		self->health.few_since_ms = now_ms;
+	if (!few || now_ms - self->health.few_since_ms < HOUR_MS)
 		return 0;
 	return fault_set(f, FAULT_UNPROVED,
 			 "some logs are cosigned by fewer hubs than the setting "
@@ -262,30 +263,13 @@ static int check_backup(struct server *self, struct fault *f)
 				       (long long)days);
 }
 
-static int check_keys(struct server *self, struct fault *f)
+static int check_code(struct server *self, struct fault *f)
 {
-	struct saved last;
-	const enum saved_keys are = saved_keys(self->settings->home, &last);
-	if (are == KEYS_SEALED || are == KEYS_AWAY)
+	if (recovery_is_confirmed(self->settings->home))
 		return 0;
-	if (are == KEYS_STANDALONE)
-		return fault_set(f, FAULT_ABSENT,
-				 "the keys were sealed before this workshop joined its "
-				 "network, and would restore it as a standalone workshop");
-	if (are == KEYS_REMOVED)
-		return fault_set(f, FAULT_ABSENT,
-				 "the sealed keys of this node (their "
-				 "passphrase-protected copy) are no longer in "
-				 "%.300s",
-				 last.folder);
-	return are == KEYS_CHANGED ? fault_set(f, FAULT_ABSENT,
-					       "the keys of this node have changed since their "
-					       "sealed (passphrase-protected) copy was made")
-				   : fault_set(f, FAULT_ABSENT,
-					       "no sealed copy of the keys is known to exist on "
-					       "another disk. Without that passphrase-protected "
-					       "copy, this node cannot be restored if its disk "
-					       "fails");
+	return fault_set(f, FAULT_ABSENT,
+			 "nobody has confirmed the recovery code. Without that code, no backup of "
+			 "this node can be restored");
 }
 
 static int check_copy(struct server *self, struct fault *f)
@@ -302,6 +286,10 @@ static int check_copy(struct server *self, struct fault *f)
 			f, FAULT_ABSENT,
 			"the copy on another disk was made before this workshop joined its "
 			"network, and would restore it as a standalone workshop");
+	if (last.predates_keys)
+		return fault_set(f, FAULT_ABSENT,
+				 "the copy on another disk is older than this node's signing key "
+				 "or recovery code");
 	/* the first night with this setting may still come */
 	const int64_t since_ms = *to && !last.at_ms ? written_ms(self, "tracd.conf") : last.at_ms;
 	const int64_t days = (clock_wall_ms() - since_ms) / DAY_MS;
@@ -403,7 +391,7 @@ void server_check_health(struct server *self)
 		{ TOPIC_HUBS, check_hubs },
 		{ TOPIC_VOUCHED, check_vouched },
 		{ TOPIC_BACKUP, check_backup },
-		{ TOPIC_SEALED, check_keys },
+		{ TOPIC_SEALED, check_code },
 		{ TOPIC_COPY, check_copy },
 		{ TOPIC_SETTINGS, check_settings },
 		{ TOPIC_PROGRAM, check_program },
@@ -413,15 +401,14 @@ void server_check_health(struct server *self)
 		{ TOPIC_CERTIFICATE, certificates_check },
 	};
 	struct fault f;
-	bool lacks_backup = false; /* Before the first backup, three alerts have this one cause. */
+	bool lacks_backup = false; /* Before the first backup, two alerts have this one cause. */
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
 		const enum topic topic = checks[i].topic;
 		if (checks[i].check(self, &f) == 0) {
 			alert_clear(self->runtime, topic);
 			continue;
 		}
-		const bool is_about_backup = topic == TOPIC_BACKUP || topic == TOPIC_SEALED
-					     || topic == TOPIC_COPY;
+		const bool is_about_backup = topic == TOPIC_BACKUP || topic == TOPIC_COPY;
 		if (is_about_backup && lacks_backup)
 			alert_warn_quietly(self->runtime, topic, &f);
 		else

@@ -26,11 +26,11 @@ struct server {
 	struct control *control;
 	struct web *web;
 	struct hub_work *hub_work; /* This is NULL until another node asks. */
-	int64_t few_since_ms;      /* Cosignatures have been missing since then. */
 	struct {
-		struct fault result;
-		int64_t next_ms; /* on the steady clock; the result is reused until then */
-	} certificates;
+		int64_t few_since_ms;         /* Cosignatures have been missing since then. */
+		struct fault certificates;    /* This result of certificates_check() is reused... */
+		int64_t certificates_next_ms; /* ...until this time of the steady clock. */
+	} health;
 	struct {
 		server_reloader *run;
 		void *ctx;

@@ -34,7 +34,7 @@ enum topic {
 	TOPIC_ADMISSIONS,     /* by the name of the hub that asks for them */
 	TOPIC_CLEAR,          /* an erased name is still in the file of the store */
 	TOPIC_COPY,           /* of the backups, on another disk or machine */
-	TOPIC_SEALED,         /* copy of the keys, likewise */
+	TOPIC_SEALED,         /* the recovery code is not confirmed */
 	TOPIC_NEWCOMERS,      /* ask by a stick to be admitted */
 	TOPIC_BACKUP,         /* none was made for days */
 	TOPIC_VOUCHED,        /* fewer hubs vouch for logs than witness_policy asks */

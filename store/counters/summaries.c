@@ -36,7 +36,7 @@ static void fail(struct txn *t)
 {
 	struct fault f;
 	fault_set(&f, FAULT_IO,
-		  "the counters of the indicators are damaged: run 'trac store check --rebuild'");
+		  "the counters of the indicators are damaged: run 'trac store repair'");
 	txn_fail(t, &f);
 }
 

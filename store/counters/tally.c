@@ -278,7 +278,7 @@ static struct span cell_add(struct txn *t, const struct cell_change *c, const st
 	if (!sum_add(&number, d->number_up, d->number_down, is_signed(c)) ||
 	    !sum_add(&amount, d->amount_up, d->amount_down, false)) {
 		fault_set(&f, FAULT_BUG, "a stored counter of the indicators is wrong, and would "
-					 "become negative: run 'trac store check --rebuild'");
+					 "become negative: run 'trac store repair'");
 		txn_fail(t, &f);
 		return (struct span){ room, 0 };
 	}

@@ -80,8 +80,7 @@ int derived_check(struct store *s, struct check_report *report, struct fault *f)
 	const char *problem[] = { is_current ? check_devices(t) : NULL, watchlist_check(t) };
 	for (size_t i = 0; i < sizeof problem / sizeof *problem; i++) {
 		if (problem[i])
-			check_bad(report, FAULT_WORDS("%s: run 'trac store check --rebuild'"),
-				  problem[i]);
+			check_bad(report, FAULT_WORDS("%s: run 'trac store repair'"), problem[i]);
 	}
 	return txn_commit(t, f);
 }

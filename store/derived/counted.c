@@ -107,7 +107,7 @@ int figures_counted(struct txn *t, const struct figures_query *q, const struct f
 	}
 	return told >= 0 && !txn_failed(t) ? 0 :
 	       fault_set(f, FAULT_IO, "the counters of the indicators are damaged: run "
-			 "'trac store check --rebuild'");
+			 "'trac store repair'");
 }
 
 int figures_counted_at(struct txn *t, const struct figures_query *q, const struct figure *g,

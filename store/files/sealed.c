@@ -1,4 +1,4 @@
-/* Sealed files: libsodium's secret stream with a key derived from a passphrase. */
+/* Writes and reads sealed files with libsodium's secret stream. */
 #include "store/files/sealed.h"
 
 #include <assert.h>
@@ -17,7 +17,7 @@
 #define MORE crypto_secretstream_xchacha20poly1305_ABYTES
 #define LAST crypto_secretstream_xchacha20poly1305_TAG_FINAL
 
-static_assert(SALT == crypto_pwhash_SALTBYTES, "of libsodium");
+static_assert(SALT == crypto_pwhash_SALTBYTES && KEY == SEALED_KEY_SIZE, "of libsodium");
 
 struct sealed {
 	FILE *file;                    /* borrowed */
@@ -32,15 +32,15 @@ static struct sealed *sealed_create(FILE *file, struct fault *f)
 	if (s)
 		s->file = file;
 	else
-		fault_set(f, FAULT_LIMIT, "not enough memory to encrypt the keys with a "
-					  "passphrase");
+		fault_set(f, FAULT_LIMIT, "out of memory");
 	return s;
 }
 
 static int sealed_key(const char *passphrase, const uint8_t salt[SALT], uint8_t key[KEY],
 		      struct fault *f)
 {
-	if (!crypto_pwhash(key, KEY, passphrase, strlen(passphrase), salt, PASSES, MEMORY_BYTES,
+	if (sodium_init() >= 0 &&
+	    !crypto_pwhash(key, KEY, passphrase, strlen(passphrase), salt, PASSES, MEMORY_BYTES,
 			   crypto_pwhash_ALG_ARGON2ID13))
 		return 0;
 	return fault_set(f, FAULT_LIMIT, "using a passphrase needs 256 MiB of free memory. Close "
@@ -50,28 +50,33 @@ static int sealed_key(const char *passphrase, const uint8_t salt[SALT], uint8_t 
 static int sealed_write_fault(struct fault *f)
 {
 	return fault_set(f, errno == ENOSPC || errno == EDQUOT ? FAULT_FULL : FAULT_IO,
-			 "the sealed (passphrase-protected) keys cannot be written: %s",
-			 strerror(errno));
+			 "the encrypted file cannot be written: %s", strerror(errno));
+}
+
+struct sealed *sealed_begin_with_key(FILE *to, const uint8_t key[KEY], struct fault *f)
+{
+	struct sealed *s = sealed_create(to, f);
+	uint8_t start[START];
+	if (!s)
+		return NULL;
+	crypto_secretstream_xchacha20poly1305_init_push(&s->state, start, key);
+	if (fwrite(start, sizeof start, 1, to) == 1)
+		return s;
+	sealed_write_fault(f);
+	sealed_free(s);
+	return NULL;
 }
 
 struct sealed *sealed_begin(FILE *to, const char *passphrase, const uint8_t salt[SALT],
 			    struct fault *f)
 {
-	struct sealed *s = sealed_create(to, f);
-	uint8_t start[START], key[KEY];
-	if (!s)
-		return NULL;
+	uint8_t key[KEY];
 	int rc = sealed_key(passphrase, salt, key, f);
-	if (!rc)
-		crypto_secretstream_xchacha20poly1305_init_push(&s->state, start, key);
-	sodium_memzero(key, sizeof key);
-	if (!rc && (fputs(SEALED_HEAD, to) < 0 || fwrite(salt, SALT, 1, to) != 1 ||
-		    fwrite(start, sizeof start, 1, to) != 1))
+	if (!rc && (fputs(SEALED_HEAD, to) < 0 || fwrite(salt, SALT, 1, to) != 1))
 		rc = sealed_write_fault(f);
-	if (!rc)
-		return s;
-	sealed_free(s);
-	return NULL;
+	struct sealed *s = rc ? NULL : sealed_begin_with_key(to, key, f);
+	sodium_memzero(key, sizeof key);
+	return s;
 }
 
 static int sealed_push(struct sealed *s, struct span secret, uint8_t tag, struct fault *f)
@@ -100,38 +105,41 @@ int sealed_end(struct sealed *s, struct fault *f)
 	return fflush(s->file) ? sealed_write_fault(f) : 0;
 }
 
-struct sealed *sealed_open(FILE *from, const char *passphrase, struct fault *f)
+static int sealed_refused(uint64_t count, struct fault *f)
 {
-	uint8_t head[sizeof SEALED_HEAD - 1 + SALT + START], key[KEY];
-	const uint8_t *salt = head + sizeof SEALED_HEAD - 1;
-	struct sealed *s = sealed_create(from, f);
-	if (!s)
-		return NULL;
-	int rc = 0;
-	if (fread(head, sizeof head, 1, from) != 1 ||
-	    memcmp(head, SEALED_HEAD, sizeof SEALED_HEAD - 1) != 0)
-		rc = fault_set(f, FAULT_INPUT, "this is not a file of sealed keys that this "
-			       "version can read. Use the file keys.sealed that trac backup --keys "
-			       "creates");
-	if (!rc)
-		rc = sealed_key(passphrase, salt, key, f);
-	if (!rc && crypto_secretstream_xchacha20poly1305_init_pull(&s->state, salt + SALT, key))
-		rc = fault_set(f, FAULT_UNPROVED, "the sealed keys are damaged. Use another copy "
-						  "of the file keys.sealed");
-	sodium_memzero(key, sizeof key);
-	if (!rc)
-		return s;
-	sealed_free(s);
-	return NULL;
-}
-
-static int sealed_refused(const struct sealed *s, struct fault *f)
-{
-	if (s->count == 0)
+	if (count == 0)
 		return fault_set(f, FAULT_UNPROVED, "the passphrase is wrong, or the file of "
 				 "sealed keys is damaged. Try again, or use another copy");
 	return fault_set(f, FAULT_UNPROVED, "the sealed keys are damaged or truncated. Use another "
 					    "copy of the file keys.sealed");
+}
+
+struct sealed *sealed_open_with_key(FILE *from, const uint8_t key[KEY], struct fault *f)
+{
+	struct sealed *s = sealed_create(from, f);
+	uint8_t start[START];
+	if (!s || (fread(start, sizeof start, 1, from) == 1 &&
+		   !crypto_secretstream_xchacha20poly1305_init_pull(&s->state, start, key)))
+		return s;
+	sealed_refused(0, f);
+	sealed_free(s);
+	return NULL;
+}
+
+struct sealed *sealed_open(FILE *from, const char *passphrase, struct fault *f)
+{
+	uint8_t head[sizeof SEALED_HEAD - 1 + SALT], key[KEY];
+	int rc = 0;
+	if (fread(head, sizeof head, 1, from) != 1 ||
+	    memcmp(head, SEALED_HEAD, sizeof SEALED_HEAD - 1) != 0)
+		rc = fault_set(f, FAULT_INPUT, "this is not a file of sealed keys that this "
+			       "version can read. Use the file backup.sealed or keys.sealed of a "
+			       "backup");
+	if (!rc)
+		rc = sealed_key(passphrase, head + sizeof SEALED_HEAD - 1, key, f);
+	struct sealed *s = rc ? NULL : sealed_open_with_key(from, key, f);
+	sodium_memzero(key, sizeof key);
+	return s;
 }
 
 int sealed_next(struct sealed *s, uint8_t out[SEALED_BYTES_MAX], size_t *size, struct fault *f)
@@ -143,7 +151,7 @@ int sealed_next(struct sealed *s, uint8_t out[SEALED_BYTES_MAX], size_t *size, s
 	    fread(s->bytes + 4, there, 1, s->file) != 1 ||
 	    crypto_secretstream_xchacha20poly1305_pull(&s->state, out, &got, &tag, s->bytes + 4,
 						       there, NULL, 0))
-		return sealed_refused(s, f);
+		return sealed_refused(s->count, f);
 	s->count++;
 	*size = (size_t)got;
 	return tag != LAST;

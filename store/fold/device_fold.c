@@ -181,8 +181,9 @@ static int watch_suspects(struct watches *now, const struct folding *g)
 	for (unsigned life = 0; life < h->lives.count; life++) {
 		const struct life *l = &h->lives.life[life];
 		for (unsigned cycle = 0; cycle < l->cycle_count; cycle++) {
-			const unsigned names = reassess_is_suspect(h, life, cycle) ? l->ident_count : 0;
-			for (unsigned i = 0; rc == 0 && i < names; i++) {
+			if (!reassess_is_suspect(h, life, cycle))
+				continue;
+			for (unsigned i = 0; rc == 0 && i < l->ident_count; i++) {
 				const struct position at = find_naming(g, l, cycle, &l->ident[i]);
 				rc = at.log ? watches_add(now, WATCH_SUSPECT, cycle, at) : 0;
 			}

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,12 +16,11 @@
 
 #include "proto/event/event.h"
 #include "proto/members/standalone.h"
+#include "store/files/recovery.h"
 #include "store/home/settings.h"
 
 /* A partition in a volume in an encrypted one, and some more. */
 #define LAYERS_MAX 8
-/* The name of a dated backup, for glob(). */
-#define DATED "[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]*"
 
 int saved_create_marker(const char *home, const char *name, struct fault *f)
 {
@@ -46,25 +44,41 @@ void saved_note_damage(const char *home, bool is_damaged)
 		unlink(path);
 }
 
+int saved_refuse_unfinished(const char *home, struct fault *f)
+{
+	char path[PATH_MAX + sizeof "/" RESTORE_UNFINISHED];
+	snprintf(path, sizeof path, "%s/" RESTORE_UNFINISHED, home);
+	if (access(path, F_OK) < 0)
+		return 0;
+	return fault_set(f, FAULT_CONFIG, "the restore of %.300s has not finished. If it was "
+			 "interrupted, repeat the command trac restore", home);
+}
+
+static bool predates(FILE *note, const char *home, const char *name)
+{
+	char path[PATH_MAX + 32];
+	struct stat noted, changed;
+	snprintf(path, sizeof path, "%s/%s", home, name);
+	if (fstat(fileno(note), &noted) < 0 || stat(path, &changed) < 0)
+		return false;
+	return noted.st_mtim.tv_sec != changed.st_mtim.tv_sec ? noted.st_mtime < changed.st_mtime
+		: noted.st_mtim.tv_nsec < changed.st_mtim.tv_nsec;
+}
+
 /* Joining writes the network's key to authority.vkey, and keeps the workshop's own beside it. */
 static bool predates_join(const char *home, FILE *note)
 {
 	char path[PATH_MAX + 32], key[VKEY_TEXT_MAX] = "";
-	struct stat noted, joined;
 	snprintf(path, sizeof path, "%s/" STANDALONE_VKEY, home);
 	if (access(path, F_OK) < 0)
 		return false;
 	snprintf(path, sizeof path, "%s/authority.vkey", home);
 	FILE *file = fopen(path, "re");
-	const bool is_read = file && fgets(key, sizeof key, file) &&
-			     fstat(fileno(file), &joined) == 0;
+	const bool is_read = file && fgets(key, sizeof key, file);
 	if (file)
 		fclose(file);
 	key[strcspn(key, "/")] = '\0';
-	if (!is_read || is_standalone(key) || fstat(fileno(note), &noted) < 0)
-		return false;
-	return noted.st_mtim.tv_sec != joined.st_mtim.tv_sec ? noted.st_mtime < joined.st_mtime
-		: noted.st_mtim.tv_nsec < joined.st_mtim.tv_nsec;
+	return is_read && !is_standalone(key) && predates(note, home, "authority.vkey");
 }
 
 void saved_read(const char *home, const char *name, struct saved *out)
@@ -81,6 +95,8 @@ void saved_read(const char *home, const char *name, struct saved *out)
 		if (civil_parse(line, 0, &when) == 0)
 			out->at_ms = civil_to_ms(&when);
 		out->predates_join = predates_join(home, file);
+		out->predates_keys = predates(file, home, "keys/sign.key") ||
+				     predates(file, home, RECOVERY_KEY_PATH);
 		if (has_folder)
 			snprintf(out->folder, sizeof out->folder, "%.*s",
 				 (int)strcspn(folder + 1, "\n"), folder + 1);
@@ -150,62 +166,4 @@ bool saved_together(const char *home, const char *path)
 	if (at.f_type == BTRFS_SUPER_MAGIC && there.f_type == BTRFS_SUPER_MAGIC)
 		return at.f_fsid.__val[0] == there.f_fsid.__val[0];
 	return is_memory(b.st_dev, &there) || disk_of(a.st_dev) == disk_of(b.st_dev);
-}
-
-/* Whether dated backups beside that folder lie on the disk of the node: so did it, until it went as
- * the oldest. */
-static bool was_together(const char *home, const char *folder)
-{
-	char beside[PATH_MAX + 64];
-	glob_t found;
-	const char *slash = strrchr(folder, '/');
-	snprintf(beside, sizeof beside, "%.*s/" DATED,
-		 slash ? (int)(slash - folder) : 0, folder);
-	const bool was = glob(beside, 0, NULL, &found) == 0 &&
-			 saved_together(home, found.gl_pathv[0]);
-	globfree(&found);
-	return was;
-}
-
-static enum saved_keys look_in(const char *folder)
-{
-	char path[PATH_MAX + sizeof "/" SEALED_KEYS];
-	struct stat there, root;
-	snprintf(path, sizeof path, "%s/" SEALED_KEYS, folder);
-	if (*folder != '/' || stat(folder, &there) < 0 || stat("/", &root) < 0)
-		return KEYS_AWAY;
-	if (access(path, F_OK) == 0)
-		return KEYS_SEALED;
-	/* the mount point of an absent disk is an empty folder of the system disk */
-	return errno == ENOENT && there.st_dev != root.st_dev ? KEYS_REMOVED : KEYS_AWAY;
-}
-
-/* Sealed keys pass from one dated backup to the next, so the last copy next to that folder counts
- * too. tracd may not list directories outside its home. */
-static enum saved_keys look_for_keys(const char *home, const char *folder)
-{
-	struct saved copy;
-	const enum saved_keys found = look_in(folder);
-	const char *slash = strrchr(folder, '/');
-	saved_read(home, "last-copy", &copy);
-	if (found == KEYS_SEALED || !slash || fnmatch(DATED, slash + 1, 0) != 0 ||
-	    strncmp(folder, copy.folder, (size_t)(slash + 1 - folder)) != 0)
-		return found;
-	return look_in(copy.folder);
-}
-
-enum saved_keys saved_keys(const char *home, struct saved *out)
-{
-	char path[PATH_MAX + sizeof "/" SEALED_KEYS];
-	struct stat key;
-	saved_read(home, "last-keys", out);
-	/* released versions also noted those on the disk of the node */
-	snprintf(path, sizeof path, "%s/" SEALED_KEYS, out->folder);
-	if (!out->at_ms || saved_together(home, path) || was_together(home, out->folder))
-		return KEYS_ALONE;
-	if (out->predates_join)
-		return KEYS_STANDALONE;
-	snprintf(path, sizeof path, "%s/keys/sign.key", home);
-	return stat(path, &key) == 0 && (int64_t)key.st_mtime * 1000 > out->at_ms ? KEYS_CHANGED
-		: look_for_keys(home, out->folder);
 }

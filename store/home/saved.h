@@ -9,8 +9,10 @@
 
 #include "proto/base/fault.h"
 
-/* Keys sealed with a passphrase, in the folder of a backup. */
-#define SEALED_KEYS "keys.sealed"
+/* Exists from the first change of a restore to its last. It lists what a repetition removes. */
+#define RESTORE_UNFINISHED "restore-unfinished"
+/* Fails if a restore into this home has begun and has not ended. */
+int saved_refuse_unfinished(const char *home, struct fault *f);
 
 /* Exists while trac backup --copy fails, and names its destination. */
 #define COPY_FAILED "copy-failed"
@@ -33,6 +35,7 @@ struct saved {
 	int64_t at_ms;                 /* 0: none known */
 	char folder[PATH_MAX];
 	bool predates_join;            /* it would restore the node as a standalone workshop */
+	bool predates_keys;            /* it lacks the current signing key or recovery code */
 };
 
 /* Reads the note of that name: "TIME FOLDER". */
@@ -49,16 +52,5 @@ bool saved_restored_entries(const char *home, uint64_t *out);
 /* Whether both are there, on one disk: its partitions are lost together. What lies in memory is
  * lost with any. */
 bool saved_together(const char *home, const char *path);
-
-enum saved_keys {
-	KEYS_SEALED,                   /* on another disk, where they are now */
-	KEYS_AWAY,                     /* on a disk or machine that cannot be checked now */
-	KEYS_REMOVED,                  /* their disk is mounted, but no longer has them */
-	KEYS_ALONE,                    /* no such copy is known */
-	KEYS_CHANGED,                  /* since they were sealed */
-	KEYS_STANDALONE,               /* they were sealed before the node joined its network */
-};
-/* Where the last sealed copy of the keys lies. */
-enum saved_keys saved_keys(const char *home, struct saved *out);
 
 #endif

@@ -20,9 +20,9 @@
 #define SLICE 1000
 
 static const char lacks_key[] = FAULT_WORDS("the index lacks a key of entry %llu of log %u: run "
-					    "'trac store check --rebuild'");
+					    "'trac store repair'");
 static const char false_key[] = FAULT_WORDS("the index has a wrong key for entry %llu of log %u: "
-					    "run 'trac store check --rebuild'");
+					    "run 'trac store repair'");
 
 /* A sum over keys that does not depend on their order. */
 struct key_sum {
@@ -232,7 +232,7 @@ static int check_filters(struct index_check *c, struct fault *f)
 		return -1;
 	if (!old_index_exists(t) && !runs_are_whole(t))
 		check_bad(c->report, FAULT_WORDS("a Bloom filter, which speeds up lookups in the index, is "
-					 "damaged: run 'trac store check --rebuild'"));
+					 "damaged: run 'trac store repair'"));
 	return txn_commit(t, f);
 }
 
@@ -324,6 +324,6 @@ int index_check_finish(struct index_check *c, struct fault *f)
 	/* A redaction during the check changes the expected keys, and explains the difference. */
 	if (!rc && told == 0 && sum_equal(&reread, &expected))
 		check_bad(c->report, FAULT_WORDS("the database's index does not match the log entries: run "
-					 "'trac store check --rebuild'"));
+					 "'trac store repair'"));
 	return rc;
 }

@@ -58,7 +58,7 @@ static void name_bad(struct index_check *c)
 {
 	if (c->names_bad++ < FINDINGS_MAX)
 		check_bad(c->report, FAULT_WORDS("the search index has a value that belongs to no event: "
-					 "run 'trac store check --rebuild'"));
+					 "run 'trac store repair'"));
 	else
 		c->report->bad++;
 }

@@ -16,8 +16,7 @@ struct key {
 
 static int set_damaged(struct fault *f)
 {
-	return fault_set(f, FAULT_IO,
-			 "the list of devices is damaged: run 'trac store check --rebuild'");
+	return fault_set(f, FAULT_IO, "the list of devices is damaged: run 'trac store repair'");
 }
 
 static void fail(struct txn *t)

@@ -1,5 +1,4 @@
-/* Copies stores to backups and back: under a temporary name, then checked and compared with the one
- * before, then renamed. */
+/* Copies stores to backups and back: under a temporary name, then checked, then renamed. */
 #include "store/upkeep/backup.h"
 
 #include <errno.h>
@@ -8,8 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "store/files/folder.h"
@@ -32,31 +29,6 @@ static int weigh(struct backup *b, struct store *s, bool *known, struct fault *f
 	b->own_entries = w.own_entries;
 	b->bytes = store_bytes(s);
 	return 0;
-}
-
-static int of_another(const struct backup *b, const char *file, struct fault *f)
-{
-	return fault_set(f, FAULT_REFUSED, "%s and %s belong to different nodes. Choose another "
-					   "directory",
-			 file, b->own->name);
-}
-
-/* Opens the existing backup. *out is NULL when there is none. */
-static int old_open(struct backup *b, const char *file, struct store **out, struct fault *f)
-{
-	struct backup_weight w;
-	*out = NULL;
-	if (access(file, F_OK) && errno == ENOENT)
-		return 0;
-	*out = store_open(file, STORE_FILE, f);
-	if (!*out) {
-		fault_prefix(f, "the existing backup cannot be read. Delete it, or choose another "
-			     "directory");
-		return -1;
-	}
-	if (backup_weigh(*out, b->own, &w, f))
-		return -1;
-	return w.known ? 0 : of_another(b, file, f);
 }
 
 /* --- the check --- */
@@ -87,8 +59,7 @@ static int is_signed(void *ctx, const char *origin, struct span note, struct fau
 	return check_keys_signed(k->keys, origin, note, f);
 }
 
-static int backup_check(struct backup *b, struct store *s, const char *file, enum own_key *own,
-			struct fault *f)
+static int backup_check(struct backup *b, struct store *s, enum own_key *own, struct fault *f)
 {
 	struct checking k = { .backup = b };
 	struct check_report r = {
@@ -107,82 +78,32 @@ static int backup_check(struct backup *b, struct store *s, const char *file, enu
 						   b->own->name);
 	if (!rc && r.bad) {
 		*f = k.first;
-		return fault_prefix(f, "%s failed verification (problems found: %llu)", file,
+		return fault_prefix(f, "%s failed verification (problems found: %llu)", b->name,
 				    (unsigned long long)r.bad);
 	}
 	return rc ? rc : weigh(b, s, &known, f);
 }
 
-static int judge(struct store *old, struct store *new, const struct verifier *own, const char *path,
-		 struct fault *f)
-{
-	struct buffer told;
-	buffer_init(&told, BACKUP_TOLD_MAX);
-	int rc = backup_describe(old, own, &told, f);
-	if (rc == 0)
-		rc = backup_judge((char *)told.data, new, own, path, f);
-	buffer_clear(&told);
-	return rc;
-}
-
-/* Checks a file. old is the backup that it will replace, or NULL. */
-static int check_file(struct backup *b, const char *file, struct store *old, const char *path,
-		      enum own_key *own, struct fault *f)
+static int check_file(struct backup *b, const char *file, enum own_key *own, struct fault *f)
 {
 	struct store *s = store_open(file, STORE_FILE, f);
-	int rc = s ? backup_check(b, s, file, own, f) : -1;
-	if (!rc && old)
-		rc = judge(old, s, b->own, path, f);
+	const int rc = s ? backup_check(b, s, own, f) : -1;
 	store_close(s);
 	return rc;
 }
 
 /* --- files --- */
 
-/* True if the file could be locked and still has this name. Its previous owner may have renamed
- * it. */
-static bool is_ours(int fd, const char *path)
-{
-	struct stat held, there;
-	return flock(fd, LOCK_EX | LOCK_NB) == 0 && fstat(fd, &held) == 0 &&
-	       stat(path, &there) == 0 && held.st_ino == there.st_ino &&
-	       held.st_dev == there.st_dev;
-}
-
-/* Opens the temporary file. It always has the same name, so that the next backup overwrites the
- * remains of a crash. Its lock prevents a second backup from judging the old file before this one
- * has replaced it. */
+/* Opens the temporary file, and overwrites the remains of a crash. */
 static int temporary_open(const char *file, char path[TEMPORARY_MAX], struct fault *f)
 {
 	struct owner was;
 	if (snprintf(path, TEMPORARY_MAX, "%s.new", file) >= TEMPORARY_MAX)
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", file);
 	owner_enter(&was, path);
-	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	int fd = open(path, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 	owner_leave(&was);
-	if (fd < 0)
-		return folder_fault(f, path, "cannot create this file");
-	if (!is_ours(fd, path))
-		fault_set(f, FAULT_UNAVAILABLE, "another process is writing %s. Wait until it has "
-			  "finished", path);
-	else if (ftruncate(fd, 0))
-		folder_fault(f, path, "cannot empty this file");
-	else
-		return fd;
-	close(fd);
-	return -1;
-}
-
-/* Refuses a target inside the store of a node. The node would continue to write to a file without a
- * name. */
-static int refuse_store(const char *file, struct fault *f)
-{
-	char lock[TEMPORARY_MAX];
-	const char *slash = strrchr(file, '/');
-	snprintf(lock, sizeof lock, "%.*swriter.lock", slash ? (int)(slash - file) + 1 : 0, file);
-	return access(lock, F_OK) ? 0 :
-		fault_set(f, FAULT_REFUSED, "%s is inside the database directory of a node. Choose "
-			  "another directory", file);
+	return fd < 0 ? folder_fault(f, path, "cannot create this file") : fd;
 }
 
 static int sync_folder(const char *file, struct fault *f)
@@ -195,9 +116,9 @@ static int sync_folder(const char *file, struct fault *f)
 	return folder_sync_path(slash ? folder : ".", f);
 }
 
-static int put_in_place(const char *temporary, const char *file, bool replace, struct fault *f)
+static int put_in_place(const char *temporary, const char *file, struct fault *f)
 {
-	if (renameat2(AT_FDCWD, temporary, AT_FDCWD, file, replace ? 0 : RENAME_NOREPLACE) == 0)
+	if (renameat2(AT_FDCWD, temporary, AT_FDCWD, file, RENAME_NOREPLACE) == 0)
 		return sync_folder(file, f);
 	if (errno == EEXIST)
 		return fault_set(f, FAULT_REFUSED, "%s already exists, and a database is never "
@@ -214,20 +135,16 @@ static int copy_out(struct backup *b, struct store *s, const char *file, struct 
 	int fd = temporary_open(file, temporary, f);
 	if (fd < 0)
 		return -1;
-	struct store *old;
-	int rc = old_open(b, file, &old, f);
-	if (!rc)
-		rc = store_copy(s, fd, &b->compact, f);
+	int rc = store_copy(s, fd, &b->compact, f);
 	if (!rc && fsync(fd))
 		rc = folder_fault(f, temporary, "cannot flush this file to disk");
 	if (!rc)
 		rc = store_finish_copy(s, temporary, b->journal ? replay_copy_add : NULL,
 				       b->journal, f);
 	if (!rc)
-		rc = check_file(b, temporary, old, file, &own, f);
-	store_close(old);
+		rc = check_file(b, temporary, &own, f);
 	if (!rc)
-		rc = put_in_place(temporary, file, true, f);
+		rc = put_in_place(temporary, file, f);
 	if (rc)
 		unlink(temporary);
 	close(fd);
@@ -243,28 +160,9 @@ struct store *store_backup_open(const char *store, struct fault *f)
 
 int store_backup(struct backup *b, const char *store, const char *file, struct fault *f)
 {
-	int rc = -1;
-	if (refuse_store(file, f))
-		return -1;
 	struct store *s = store_backup_open(store, f);
-	if (s)
-		rc = copy_out(b, s, file, f);
+	const int rc = s ? copy_out(b, s, file, f) : -1;
 	store_close(s);
-	return rc;
-}
-
-int store_backup_covers(const struct verifier *own, const char *old, const char *new,
-			struct fault *f)
-{
-	struct backup b = { .own = own };
-	struct store *was, *is = NULL;
-	int rc = old_open(&b, old, &was, f);
-	if (!rc && was) {
-		is = store_open(new, STORE_FILE, f);
-		rc = is ? judge(was, is, own, old, f) : -1;
-	}
-	store_close(is);
-	store_close(was);
 	return rc;
 }
 
@@ -277,7 +175,7 @@ int store_backup_describe(const struct verifier *own, const char *file, struct b
 	return rc;
 }
 
-int store_backup_covers_told(const struct verifier *own, char *told, const char *place,
+int store_backup_covers(const struct verifier *own, char *told, const char *place,
 			     const char *new, struct fault *f)
 {
 	struct store *s = store_open(new, STORE_FILE, f);
@@ -351,13 +249,6 @@ static int check_own(struct backup *b, const char *file, struct fault *f)
 			 b->own->name);
 }
 
-int store_backup_look(struct backup *b, const char *file, struct fault *f)
-{
-	enum own_key ignored;
-	b->keyless = true;
-	return check_file(b, file, NULL, file, &ignored, f) || check_own(b, file, f) ? -1 : 0;
-}
-
 /* Refuses a replaced key, because its signatures are not accepted any more. A key that is unknown
  * to the backup may be newer: tracd waits until the member log names it. */
 static int check_key(struct backup *b, enum own_key own, struct fault *f)
@@ -365,17 +256,21 @@ static int check_key(struct backup *b, enum own_key own, struct fault *f)
 	b->key_is_new = own == OWN_KEY_UNKNOWN;
 	if (own != OWN_KEY_REPLACED || b->has_next)
 		return 0;
-	return fault_set(f, FAULT_REFUSED, "the data directory holds outdated keys for %s: they "
-					   "were replaced before this backup was made. Put your "
-					   "newest copy of keys/ in the data directory, then "
-					   "restore again",
+	return fault_set(f, FAULT_REFUSED, "the keys for %s are outdated: they were replaced before "
+					   "this backup was made. Restore into an empty data "
+					   "directory, with the keys of this backup or newer ones",
 					   b->own->name);
+}
+
+int store_backup_look(struct backup *b, const char *file, struct fault *f)
+{
+	enum own_key own;
+	return check_file(b, file, &own, f) || check_key(b, own, f) ? -1 : check_own(b, file, f);
 }
 
 int store_restore(struct backup *b, const char *file, const char *store, struct fault *f)
 {
 	char data[PATH_MAX], temporary[TEMPORARY_MAX];
-	enum own_key own;
 	if (snprintf(data, sizeof data, "%s/data.mdb", store) >= (int)sizeof data)
 		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", store);
 	if (access(data, F_OK) == 0)
@@ -385,11 +280,10 @@ int store_restore(struct backup *b, const char *file, const char *store, struct 
 	if (fd < 0)
 		return -1;
 	int rc = copy_in(file, fd, f);
-	if (!rc && (check_file(b, temporary, NULL, file, &own, f) || check_key(b, own, f) ||
-		    check_own(b, temporary, f)))
-		rc = -1;
 	if (!rc)
-		rc = put_in_place(temporary, data, false, f);
+		rc = store_backup_look(b, temporary, f);
+	if (!rc)
+		rc = put_in_place(temporary, data, f);
 	if (rc)
 		unlink(temporary);
 	close(fd);

@@ -1,7 +1,7 @@
 /*
- * Backups: the store as one file, without keys and fence. It is copied beside a running daemon and
- * verified before it replaces an older one. The id of the store is kept. After a restore, the fence
- * of the node, or its absence, shows that the store is an old copy, and the peers provide the rest.
+ * Backups: the store as one file, without keys and fence. It is copied beside a running daemon, and
+ * verified. The id of the store is kept. After a restore, the fence of the node, or its absence,
+ * shows that the store is an old copy, and the peers provide the rest.
  */
 #ifndef TRAC_UPKEEP_BACKUP_H
 #define TRAC_UPKEEP_BACKUP_H
@@ -12,6 +12,7 @@
 #include "store/upkeep/replay.h"
 
 struct backup {
+	const char *name;                    /* of the backup, for messages */
 	const struct verifier *authority;
 	const struct verifier *own;          /* named by the own log */
 	bool keyless;                        /* own only has a name: the keys cannot be read */
@@ -26,28 +27,19 @@ struct backup {
 	bool key_is_new;                     /* after a restore: the own key is not in the file */
 };
 
-/*
- * Copies the store in a folder to a file. An existing file is replaced atomically, and only if the
- * new one lacks nothing of it (backup_judge.h): FAULT_REFUSED. A file is also kept if it cannot be
- * read, if it has no own log, or if it is in the folder of a store. The copy is written to
- * "<file>.new" first. FAULT_UNAVAILABLE: another process is writing it.
- */
+/* Copies the store in a folder to a new file. The copy is written to "<file>.new" first. */
 int store_backup(struct backup *b, const char *store, const char *file, struct fault *f);
 
 /* Opens the store in a folder for reading, also if its disk is too full for the lock file. */
 struct store *store_backup_open(const char *store, struct fault *f);
 
-/* Checks a backup as store_restore() does, but without keys and without writing anything. */
+/* Checks a backup as store_restore() does, but without writing anything. */
 int store_backup_look(struct backup *b, const char *file, struct fault *f);
 
-/* Returns 0 if the new backup lacks nothing of the old one, which may then be removed. */
-int store_backup_covers(const struct verifier *own, const char *old, const char *new,
+/* Returns 0 if the file `new` lacks nothing of an older backup, which may then be removed
+ * (backup_judge.h). told is what store_backup_describe() wrote of that one; it is taken apart. */
+int store_backup_covers(const struct verifier *own, char *told, const char *place, const char *new,
 			struct fault *f);
-
-/* The same for a backup in another place. told: what store_backup_describe() wrote of it, which is
- * taken apart. */
-int store_backup_covers_told(const struct verifier *own, char *told, const char *place,
-			     const char *new, struct fault *f);
 /* More than the lines of a thousand epochs. */
 #define BACKUP_TOLD_MAX ((size_t)1 << 20)
 int store_backup_describe(const struct verifier *own, const char *file, struct buffer *out,

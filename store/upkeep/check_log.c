@@ -128,7 +128,7 @@ static void names_lack(struct checker *c, const struct log_check *k, unsigned va
 	for (; values > 0; values--) {
 		if (c->names_missing++ < FINDINGS_MAX)
 			check_bad(c->report, FAULT_WORDS("the search index lacks a value of entry %llu of "
-						 "log %u: run 'trac store check --rebuild'"),
+						 "log %u: run 'trac store repair'"),
 				  ull(next_index(k)), (unsigned)k->log);
 		else
 			c->report->bad++;

@@ -9,7 +9,7 @@
 #include "store/log/heads.h"
 #include "store/upkeep/checker.h"
 
-#define REBUILD "run 'trac store check --rebuild'"
+#define REBUILD "run 'trac store repair'"
 #define REPAIR "stop tracd, then run 'trac store repair'"
 
 static bool is_named(struct span key, const char *name)

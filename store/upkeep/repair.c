@@ -411,13 +411,19 @@ static int weigh(struct repairing *p)
 	struct repair *r = p->r;
 	if (count_entries(p->from, &r->held, p->f) || count_entries(p->to, &r->holds, p->f))
 		return -1;
+	r->holds -= p->written;
 	if (r->holds == 0 && (r->held > 0 || p->salvaged))
 		return fault_set(p->f, FAULT_REFUSED,
 			"nothing can be recovered from %s/data.mdb, which was left unchanged. Move "
 			"that file to another directory. Then restore a backup with trac restore "
 			"--from, or start tracd so that its peers send their copies of the logs",
 			r->store);
-	if (r->holds >= r->held || !r->confirmed || !r->may_shrink || r->may_shrink(r->ctx, r))
+	if (r->lost && r->missing_backup) {
+		*p->f = *r->missing_backup;
+		return -1;
+	}
+	if ((r->holds >= r->held && !r->lost) || !r->confirmed || !r->may_shrink ||
+	    r->may_shrink(r->ctx, r))
 		return 0;
 	return fault_set(p->f, FAULT_REFUSED, "the repair was not confirmed, so nothing was "
 					      "changed");
@@ -486,7 +492,9 @@ static int repair_here(struct repair *r, struct fault *f)
 	if (lock < 0)
 		return -1;
 	folders_remove(r);
+	p.backup = r->backup ? txn_begin(r->backup, false, f) : NULL;
 	int rc = repair(&p);
+	txn_abort(p.backup);
 	txn_abort(p.t);
 	check_keys_destroy(p.keys);
 	store_close(p.from);
@@ -503,6 +511,7 @@ int store_repair(struct repair *r, struct fault *f)
 	char inside[PATH_MAX];
 	struct owner was;
 	r->bad = r->held = r->holds = r->kept = r->fetched = r->aside = r->lost = r->spared = 0;
+	r->from_backup = r->suspended = 0;
 	*r->old = '\0';
 	if (!path_of(r, "data.mdb", inside))
 		return fault_set(f, FAULT_CONFIG, "%.100s...: the path is too long", r->store);

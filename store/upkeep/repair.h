@@ -3,10 +3,11 @@
  * modified; it is kept in aside/.
  *
  * Of each log the entries before the first damaged one are copied. Hashes and derived tables are
- * recomputed. The missing entries of other members' logs are fetched again from peers. Of the own
- * log, the signed entries come back from peers as well: until then the node is in quarantine, and
- * the undamaged entries of the tail wait in the log aside (aside.h). A damaged own entry that was
- * never signed is lost: it is reported, and its bytes are kept.
+ * recomputed. The missing entries of other members' logs are fetched again from peers. Damaged
+ * entries of the own logs are taken from a backup. Other signed ones come back from peers: until
+ * then the node is in quarantine, and the undamaged entries of the tail wait in the log aside
+ * (aside.h). An own entry that nobody else has is lost (repair_lost.c): it is reported, and its
+ * bytes are kept.
  */
 #ifndef TRAC_UPKEEP_REPAIR_H
 #define TRAC_UPKEEP_REPAIR_H
@@ -27,8 +28,10 @@ struct repair {
 	bool confirmed;                      /* false: only report what would be done */
 	bool shrink;                         /* copy an undamaged store, without spare logs
 	                                      * (store/log/followed.h) */
-	int64_t now_ms;                      /* with shrink: by which logs are spare */
-	/* Asked before a store is replaced by one with fewer entries; held and holds are set. NULL
+	int64_t now_ms;                      /* decides which logs are spare; dates new entries */
+	struct store *backup;                /* of this node; may be NULL */
+	const struct fault *missing_backup;  /* if set, the repair fails with it to avoid a loss */
+	/* Asked before a store is replaced by one that lacks entries; the results are set. NULL
 	 * means yes. If it returns false, the store is unchanged: FAULT_REFUSED. */
 	bool (*may_shrink)(void *ctx, const struct repair *r);
 	void (*tell)(void *ctx, const struct fault *said);
@@ -39,6 +42,8 @@ struct repair {
 	uint64_t bad;                        /* number of differences; 0: nothing to repair */
 	uint64_t held, holds;                /* entries in the damaged and in the repaired store */
 	uint64_t kept, fetched, aside, lost; /* of held: kept, to be fetched, moved aside, lost */
+	uint64_t from_backup;                /* of kept */
+	uint64_t suspended;                  /* wipes that do not count until they are checked */
 	uint64_t spared;                     /* of held: left out, as two hubs have them */
 	char old[32];                        /* name of the damaged file in aside/ */
 };

@@ -4,8 +4,10 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
+#include "proto/event/event.h"
 #include "proto/members/standalone.h"
 #include "store/db/row.h"
 #include "store/log/branch.h"
@@ -19,12 +21,14 @@
 /* Number of damaged entries that are reported and stored one by one. The whole old file is kept
  * anyway. */
 #define NAMED_MAX 100
+/* An entry begins with its id, which the erasure of a name leaves unchanged. */
+#define ID_BYTES (2 + EVENT_ID_SIZE)
 
 struct log_repair {
 	struct repairing *p;
-	uint32_t log, to;
+	uint32_t log, to, tail;
 	char origin[ORIGIN_MAX + 1];
-	bool own;
+	bool own, has_events;
 	uint64_t held;               /* number of entries according to the store */
 	uint64_t proved;             /* these have the root of a head or of the frontier */
 	uint64_t kept;               /* number of entries that stay in place */
@@ -33,6 +37,8 @@ struct log_repair {
 	struct span note[HEAD_KINDS];    /* size 0: none, or damaged */
 	uint8_t bytes[HEAD_KINDS][CHECKPOINT_BYTES_MAX];
 	uint64_t moved, lost;
+	uint32_t in_backup;          /* the number of an own log there, or 0 */
+	struct lost_entries lost_entries;
 };
 
 /* --- reading damaged data --- */
@@ -50,27 +56,85 @@ static struct txn *reader(struct repairing *p)
 
 /* Reads an entry. The reading transaction is restarted from time to time, because it keeps old
  * pages in use. false: missing or not a valid entry. */
-static bool entry_at(const struct log_repair *k, uint64_t index, struct span *out)
+static bool stored_entry_at(const struct log_repair *k, uint64_t index, struct span *out)
 {
 	struct txn *t = reader(k->p);
 	return t && log_entry(t, k->log, index, out) && out->size > 0 &&
 	       out->size <= ENTRY_SIZE_MAX;
 }
 
-/* True if the entry has its stored hash. */
-static bool is_as_stored(const struct log_repair *k, uint64_t index, struct span entry)
+/* Returns the stored hash of an entry, or NULL. */
+static const uint8_t *stored_hash(struct txn *t, uint32_t log, uint64_t index)
 {
 	const uint8_t *hashes;
+	return t && tree_row_get(t, log, 0, index / TREE_GROUP, &hashes) > index % TREE_GROUP ?
+		hashes + index % TREE_GROUP * HASH_SIZE : NULL;
+}
+
+static bool has_hash(struct txn *t, uint32_t log, uint64_t index, struct span entry)
+{
+	const uint8_t *stored = stored_hash(t, log, index);
 	struct hash leaf;
-	emptied_leaf(k->p->t, k->log, index, entry, &leaf);
-	return tree_row_get(k->p->t, k->log, 0, index / TREE_GROUP, &hashes) >
-		index % TREE_GROUP &&
-		memcmp(hashes + index % TREE_GROUP * HASH_SIZE, leaf.b, HASH_SIZE) == 0;
+	emptied_leaf(t, log, index, entry, &leaf);
+	return stored && memcmp(stored, leaf.b, HASH_SIZE) == 0;
+}
+
+/* Reads an intact entry of the backup. */
+static bool saved_entry_at(const struct log_repair *k, uint64_t index, struct span *out)
+{
+	struct txn *t = k->p->backup;
+	return k->in_backup && index < log_size(t, k->in_backup) &&
+	       log_entry(t, k->in_backup, index, out) && has_hash(t, k->in_backup, index, *out);
+}
+
+enum source { SOURCE_NONE, SOURCE_DAMAGED, SOURCE_STORE, SOURCE_BACKUP };
+
+/* The backup's entry must have the stored hash, unless that hash is what was damaged. It may
+ * otherwise hold a name that has been erased since. */
+static enum source find_entry(const struct log_repair *k, uint64_t index, struct span *out)
+{
+	struct span saved;
+	const bool is_there = stored_entry_at(k, index, out);
+	if (is_there && has_hash(k->p->t, k->log, index, *out))
+		return SOURCE_STORE;
+	if (saved_entry_at(k, index, &saved) &&
+	    (!stored_hash(reader(k->p), k->log, index) || (is_there && span_equal(*out, saved)) ||
+	     has_hash(k->p->t, k->log, index, saved))) {
+		*out = saved;
+		return SOURCE_BACKUP;
+	}
+	return is_there ? SOURCE_DAMAGED : SOURCE_NONE;
+}
+
+static bool entry_at(const struct log_repair *k, uint64_t index, struct span *out)
+{
+	return find_entry(k, index, out) != SOURCE_NONE;
 }
 
 static bool is_good(const struct log_repair *k, uint64_t index, struct span *entry)
 {
-	return entry_at(k, index, entry) && is_as_stored(k, index, *entry);
+	return find_entry(k, index, entry) >= SOURCE_STORE;
+}
+
+/* A node that was restored from an older backup has recorded other events in the same places. */
+static bool has_other_events(const struct log_repair *k)
+{
+	struct span own, saved;
+	for (uint64_t i = 0; i < k->held && i < log_size(k->p->backup, k->in_backup); i++) {
+		if (find_entry(k, i, &own) == SOURCE_STORE && saved_entry_at(k, i, &saved) &&
+		    memcmp(own.data, saved.data, MIN(ID_BYTES, MIN(own.size, saved.size))) != 0)
+			return true;
+	}
+	return false;
+}
+
+/* If the size of the log was damaged, the backup may have more entries than the store. */
+static void use_backup(struct log_repair *k)
+{
+	struct txn *t = k->p->backup;
+	k->in_backup = t && k->own ? log_find(t, k->origin) : 0;
+	if (k->in_backup && k->p->salvaged && is_standalone(k->origin) && !has_other_events(k))
+		k->held = MAX(k->held, log_size(t, k->in_backup));
 }
 
 /* --- heads --- */
@@ -197,7 +261,9 @@ static int copy_step(struct log_repair *k, uint64_t first, unsigned count)
 	struct hash leaf[STEP];
 	struct repairing *p = k->p;
 	for (unsigned i = 0; i < count; i++) {
-		if (!entry_at(k, first + i, &entry[i]))
+		const enum source source = find_entry(k, first + i, &entry[i]);
+		p->r->from_backup += source == SOURCE_BACKUP;
+		if (source == SOURCE_NONE)
 			return fault_set(p->f, FAULT_IO, "entry %s/%llu could not be read a second "
 					 "time",
 					 k->origin, (unsigned long long)(first + i));
@@ -240,25 +306,27 @@ static void keep_bytes(struct log_repair *k, uint64_t index, struct span entry)
 		close(fd);
 	}
 	repair_tell(k->p, kept
-		    ? FAULT_WORDS("entry %s/%llu is damaged and was never published, so no peer "
-				  "has a copy. Its raw content is kept in aside/%s")
-		    : FAULT_WORDS("entry %s/%llu is damaged. It was never published, so no peer "
-				  "has a copy. A repair would remove it from the log and save its "
-				  "raw bytes in the file store/aside/%s"),
+		    ? FAULT_WORDS("entry %s/%llu is damaged, and no peer or backup has a copy. Its "
+				  "raw content is kept in aside/%s")
+		    : FAULT_WORDS("entry %s/%llu is damaged, and no peer or backup has a copy. A "
+				  "repair would remove it from the log and save its raw bytes in "
+				  "the file store/aside/%s"),
 		    k->origin, (unsigned long long)index, name);
 }
 
-static void lose(struct log_repair *k, uint64_t index)
+static void lose(struct log_repair *k, struct txn *t, uint32_t to, uint64_t index)
 {
 	struct span entry;
+	const bool is_there = entry_at(k, index, &entry);
+	if (k->has_events)
+		lost_replace(k->p, t, to, is_there ? entry : (struct span){ 0 }, &k->lost_entries);
 	if (k->lost++ >= NAMED_MAX)
 		return;
-	if (entry_at(k, index, &entry))
+	if (is_there)
 		keep_bytes(k, index, entry);
 	else
-		repair_tell(k->p, FAULT_WORDS("entry %s/%llu is missing and was never published, "
-					      "so no peer has a copy"), k->origin,
-			    (unsigned long long)index);
+		repair_tell(k->p, FAULT_WORDS("entry %s/%llu is missing, and no peer or backup has "
+					      "a copy"), k->origin, (unsigned long long)index);
 }
 
 /* The log for the tail of the own log: the log itself if no peer can have the tail, else the log
@@ -275,13 +343,17 @@ static int save_step(struct log_repair *k, uint64_t *at)
 	struct span entry;
 	if (!t)
 		return -1;
-	uint32_t to = tail_log(k, t);
+	const uint32_t to = k->tail = tail_log(k, t);
 	for (; *at < end; ++*at) {
-		if (is_good(k, *at, &entry)) {
+		const enum source source = find_entry(k, *at, &entry);
+		if (source >= SOURCE_STORE) {
 			log_append(t, to, &entry, 1, NULL);
 			k->moved++;
+			k->p->r->from_backup += source == SOURCE_BACKUP;
+			if (k->lost)
+				lost_follow(&k->lost_entries, entry);
 		} else if (*at >= k->signed_size) {
-			lose(k, *at);
+			lose(k, t, to, *at);
 		}
 	}
 	return txn_commit(t, k->p->f);
@@ -293,7 +365,9 @@ static int save_tail(struct log_repair *k)
 		if (save_step(k, &at))
 			return -1;
 	}
-	return 0;
+	if (!k->lost || !k->has_events)
+		return 0;
+	return lost_suspend_wipes(k->p, k->to, k->tail, &k->lost_entries);
 }
 
 static void log_say(struct log_repair *k)
@@ -315,9 +389,8 @@ static void log_say(struct log_repair *k)
 			    moved);
 	else
 		repair_tell(k->p, FAULT_WORDS("log %s is damaged: the repair keeps %llu of its "
-					      "%llu entries. The other %llu are lost, because they "
-					      "were never published and no peer has a "
-					      "copy"), k->origin,
+					      "%llu entries. The other %llu are lost, because no "
+					      "peer or backup has a copy"), k->origin,
 			    kept + moved, held, lost);
 }
 
@@ -380,6 +453,8 @@ int repair_log(struct repairing *p, uint32_t log)
 		return 0;
 	}
 	k.own = is_own(p, k.origin);
+	k.has_events = !is_members(p, k.origin);
+	use_backup(&k);
 	if (p->r->fence && !strcmp(k.origin, p->r->fence->origin))
 		k.signed_size = p->r->fence->size;
 	heads_read(&k);

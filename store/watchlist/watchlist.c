@@ -181,7 +181,7 @@ static void count_add(struct txn *t, const uint8_t *row, bool more)
 	if (!more && was == 0) {
 		fault_set(&f, FAULT_BUG, "the database has a wrong count of the devices that need "
 					 "attention (the count would become negative): run 'trac "
-					 "store check --rebuild'");
+					 "store repair'");
 		txn_fail(t, &f);
 		return;
 	}

@@ -37,7 +37,9 @@ advice_helps() {
 	helps "trac status"        # she may not look into the node yet
 	at atelier sh -ec 'mkdir /media/usb
 		mount -t tmpfs -o size=64m none /media/usb'
-	helps "trac status"        # neither keys nor backups lie elsewhere
+	at atelier sh -ec 'trac backup --show-code | sed -n "s/^ *Recovery code: //p" >/srv/code
+		trac backup --confirm-code --passphrase-file /srv/code'
+	helps "trac status"        # no backup lies elsewhere
 	breaks 'systemctl stop tracd' "trac status"
 	breaks 'systemctl stop tracd' "trac doctor"
 	breaks 'systemctl disable tracd' "trac doctor"

@@ -5,8 +5,7 @@ import pty
 import signal
 import sys
 
-ANSWERS = {b"(yes/no": b"yes\n", b"assword:": b"four-words\n", b"passphrase for the keys:": b"four words for one test\n",
-           b"repeat the passphrase:": b"four words for one test\n", b"lines 1-": b"q"}
+ANSWERS = {b"(yes/no": b"yes\n", b"assword:": b"four-words\n", b"(Enter: later)": b"\n", b"lines 1-": b"q"}
 shown = b""
 
 

@@ -1,7 +1,7 @@
 // What marie does on the booted machine of app.sh. trac init is her only command.
 import { execFileSync, spawn } from "node:child_process"
 import { check, person } from "../web/lib.mjs"
-import { button, copyKeys, PLUG, publishEntry, readInvitation, receiveFirstDevice, run, tab }
+import { button, confirmCode, PLUG, publishEntry, readCode, readInvitation, receiveFirstDevice, run, tab }
 	from "../web/helpers/settings.mjs"
 
 const { MACHINE, DRIVE, INVITATION } = process.env
@@ -41,8 +41,10 @@ root(`echo "$1" >/etc/polkit-1/rules.d/10-marie.rules; systemctl restart polkit`
 	if (subject.user == "marie" && action.id.indexOf("org.tracd.admin.") == 0) return polkit.Result.YES })`)
 await page.getByRole("link", { name: "Réessayer" }).click()
 await run(p, "Sauvegarder", "La sauvegarde est sur la clé USB")
-await copyKeys(p, "Les clés et la sauvegarde sont sur la clé USB")
 check(!(await p.text()).includes("ne sont pas dans la sauvegarde"), await p.text())
+const code = await readCode(p)
+await confirmCode(p, code, "Le code de secours est confirmé")
+root(`echo "$1" >/srv/code`, code)
 await p.sees("sur « CLE »")
 
 await tab(p, "Réseau")
@@ -53,8 +55,8 @@ await publishEntry(p)
 await page.getByRole("textbox", { name: "Horaires" }).fill("é".repeat(100))
 await run(p, "Publier la fiche", "ne peut pas être publié")
 await p.menu("Réglages")
-await p.sees("À recopier")
-await copyKeys(p, "Les clés et la sauvegarde sont sur la clé USB")
+await p.sees("autonome")
+await run(p, "Sauvegarder", "La sauvegarde est sur la clé USB")
 await p.go("/")
 await p.sees("En priorité")
 check(!await page.locator(".todo a[href='/backup']").count(), `it still asks for a backup: ${await p.text()}`)

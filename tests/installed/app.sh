@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# After trac init, a manager uses only the browser: a first device, a backup with the keys, and a
+# After trac init, a manager uses only the browser: a first device, a backup, its code, and a
 # network (app.mjs). The backup then restores on a second machine.
 # usage: app.sh SUITE, called by run.sh in a network namespace with only loopback
 set -euo pipefail
@@ -81,12 +81,12 @@ interrupts_backup() {
 		head -c 12000000 /dev/urandom >/srv/large
 		trac attach /srv/large
 		if (ulimit -f 16000; trac backup $DRIVE); then exit 1; fi
-		test -n \"\$(find $FOLDER -name manifest -empty)\""
+		test -n \"\$(find $FOLDER -name '*.part')\""
 }
 restores() {
 	at desk systemctl stop tracd
 	at desk tar -cP "$DRIVE" | at second tar -xP
-	echo 'quatre mots pour un été' | at second runuser -u marie -- \
+	at desk cat /srv/code | at second runuser -u marie -- \
 		sudo trac restore --keys "$DRIVE" --passphrase-file -
 	[ "$(at second find /var/lib/tracd/attachments -regex '.*/[0-9a-f]+' | wc -l)" = 1 ]
 	at second systemctl start tracd

@@ -180,7 +180,7 @@ backs_up() {
 		su - alice -c "trac note 5CG8123ABC needs a charger"'
 	nightly_backup
 	at atelier sh -ec 'trac restore --check /var/backups/tracd --json | grep "\"notes\": 1"
-		su - alice -c "trac backup by-alice"'
+		su - alice -c "sudo trac backup by-alice"'
 }
 copies() {
 	breaks 'echo "backup_copy = /media/usb/copies" >>/var/lib/tracd/tracd.conf' "sudo trac backup --copy"
@@ -189,7 +189,7 @@ copies() {
 		chown alice: /media/usb /media/usb/copies
 		chmod 700 /media/usb /media/usb/copies'
 	nightly_backup
-	at atelier sh -c 'find /media/usb/copies -name data.mdb | grep .'
+	at atelier sh -c 'find /media/usb/copies -name backup.sealed | grep .'
 	at atelier sh -c 'trac doctor | grep "ok  copy.*/media/usb/copies"'
 	at atelier sh -ec 'systemctl stop tracd-backup.timer
 		trac doctor | grep "nightly backups are off"
@@ -209,7 +209,7 @@ copies_by_ssh() {
 	breaks 'apt-get install --yes --no-install-recommends openssh-client' "sudo trac backup --copy"
 	helps "sudo trac backup --copy"        # the machine is known, and now the key
 	nightly_backup
-	at authority sh -c 'ls /home/keeper/saved/atelier/*/data.mdb'
+	at authority sh -c 'ls /home/keeper/saved/atelier/*/backup.sealed'
 	at atelier sh -c 'trac doctor | grep "ok  copy.*keeper@"'
 }
 # as tracd.conf(5) says it
@@ -305,7 +305,7 @@ step "what the messages advise helps who types it as it stands" advice_helps
 step "the backup of the day is made" backs_up
 step "and another one on a disk that the settings name" copies
 step "or by ssh on another machine, from the sandbox of the unit" copies_by_ssh
-step "its keys are sealed for the day on which the disk is lost" seals_keys
+step "a passphrase also opens its backups" seals_keys
 ANEW=5CG8123ABE step "the disk is lost: last night's copy and the sealed keys bring the node back" \
 	restores_all --from /var/backups/tracd --keys /srv/usb/keys.sealed
 ANEW=5CG8123ABF step "so do the sealed keys alone" loses_disk --keys /srv/usb/keys.sealed

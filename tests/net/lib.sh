@@ -271,8 +271,21 @@ stop() {
 	wait "$(pid_of "$1")" || fail "$1 did not stop cleanly"
 }
 
-# saved NAME: as if a backup with its keys lay on a stick: a node asks for that from its first day
-saved() { printf '%s /media/stick\n' "$(date -u +%FT%TZ)" | tee "$WORK/$1"/last-{backup,copy,keys} >/dev/null; }
+# saved NAME: as if a backup lay on a stick, and its code were confirmed: a node asks for that from
+# its first day
+saved() {
+	printf '%s /media/stick\n' "$(date -u +%FT%TZ)" | tee "$WORK/$1"/last-{backup,copy} >/dev/null
+	touch "$WORK/$1/recovery-confirmed"
+}
+
+# write_code NAME: writes the node's recovery code to $WORK/NAME.code
+write_code() { trac "$1" backup --show-code --json | jq -r .recovery_code >"$WORK/$1.code"; }
+
+# confirm_code NAME: also types that code back
+confirm_code() {
+	write_code "$1"
+	trac "$1" backup --quiet --confirm-code --passphrase-file "$WORK/$1.code"
+}
 
 # make_authority: creates and starts home `authority`; sets $VKEY to its vkey and
 # $JOIN to its join address.

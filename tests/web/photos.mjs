@@ -69,7 +69,8 @@ check(events() === before && !/photo/.test(trac("show", "5CGPHOTO01", "--json"))
 
 const backup = join(mkdtempSync(join(tmpdir(), "photos-")), "backup")
 trac("backup", backup)
-const copy = execFileSync("find", [backup, "-name", "private.db"], { encoding: "utf8" }).trim()
+execFileSync(TRAC, ["--home", `${backup}.restored`, "restore", "--from", backup, "--keys", join(HOME_DIR, "keys")])
+const copy = `${backup}.restored/bench/private.db`
 check(spawnSync("sqlite3", ["-readonly", copy, "SELECT hex(jpeg) FROM photos ORDER BY id LIMIT 1"], { encoding: "utf8" })
 	.stdout.trim() === stored.toString("hex").toUpperCase(), "the backup lacks the photo")
 

@@ -4,7 +4,7 @@ import { execFileSync, spawn } from "node:child_process"
 import { readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { check, person, rooms, startTracd } from "./lib.mjs"
-import { button, copyKeys, PASSPHRASE, PLUG, publishEntry, readInvitation, receiveFirstDevice, run, tab }
+import { button, confirmCode, PLUG, publishEntry, readCode, readInvitation, receiveFirstDevice, run, tab }
 	from "./helpers/settings.mjs"
 
 const { TRAC, WEB, HOME_DIR } = process.env
@@ -25,9 +25,9 @@ await p.go("/")
 await receiveFirstDevice(p, "5CG8123ABC")
 await p.go("/")
 await page.locator(".todo").getByRole("link", { name: "Prouver l'effacement" }).waitFor()
-await page.locator(".todo a[href='/backup']").click()
+await page.locator(".todo a[href='/backup']").first().click()
 await p.sees("Branchez une clé USB")
-check(!await page.locator("main button").count(), "there is a button without a drive")
+check(!await page.locator("form.next button").count(), "there is a button without a drive")
 await p.look("backup-none")
 
 // A fixed disk may be a donor's, so it needs a confirmation. A card in a built-in reader does not.
@@ -67,11 +67,11 @@ for (const path of ["/network", "/backup"]) {
 	check(!await phone.page.locator("main button").count(), `${path} has a button on a phone`)
 }
 await phone.look("backup-phone")
-for (const path of ["/backup/start", "/backup/keys", "/network", "/network/join", "/directory/publish"]) {
+for (const path of ["/backup/start", "/backup/sheet", "/backup/confirm", "/network", "/network/join", "/directory/publish"]) {
 	const answer = await phone.page.evaluate(async ([path, fields]) => {
 		const form = document.querySelector("[name=form]").value
 		return (await fetch(path, { method: "POST", body: new URLSearchParams({ form, ...fields }) })).text()
-	}, [path, { drive, passphrase: PASSPHRASE, again: PASSPHRASE, invitation, accepted: invitation }])
+	}, [path, { drive, invitation, accepted: invitation }])
 	check(answer.includes("Ouvrez-y cette page"), `${path} is not refused to a phone`)
 }
 await phone.close()
@@ -81,12 +81,13 @@ await page.locator("form.next [name=drive]").evaluate((it, value) => { it.value 
 await run(p, "Sauvegarder", "clé USB n'est plus là")
 await page.getByRole("link", { name: "Réessayer" }).click()
 await run(p, "Sauvegarder", "La sauvegarde est sur la clé USB")
-await copyKeys(p, "phrases secrètes", `${PASSPHRASE}!`)
+const code = await readCode(p)
+await confirmCode(p, code.slice(1), "28 lettres et chiffres")
 await page.getByRole("link", { name: "Réessayer" }).click()
-await copyKeys(p, "Les clés et la sauvegarde sont sur la clé USB")
-check(!await page.getByLabel("Phrase secrète").count(), "it asks for the keys again")
+await confirmCode(p, code.toLowerCase(), "Le code de secours est confirmé")
+check(!await page.getByLabel("Code de secours").count(), "it asks for the code again")
 await p.look("backup-done")
-writeFileSync(join(work, "words"), PASSPHRASE)
+writeFileSync(join(work, "words"), code)
 const checked = JSON.parse(inside(`test -s "$2/other.txt"; "$1" restore --json --check "$2"/tracd-* --passphrase-file "$3"`,
 	TRAC, drive, join(work, "words")))
 check(checked.opened && checked.own_entries > 0, `the backup is incomplete: ${JSON.stringify(checked)}`)
@@ -110,8 +111,8 @@ while (await new Promise(done => spawn(TRAC, ["--home", join(work, "authority"),
 
 // The pages follow the new name of the node.
 await page.getByRole("link", { name: "Sauvegarder…" }).click()
-await p.sees("À recopier")
-await copyKeys(p, "Les clés et la sauvegarde sont sur la clé USB")
+await p.sees("autonome")
+await run(p, "Sauvegarder", "La sauvegarde est sur la clé USB")
 check(inside(`ls "$1"`, drive) === "other.txt\ntracd-atelier-du-lac\n", "the backups are not in one folder")
 await tab(p, "Réseau")
 await page.locator("dd", { hasText: /^lac$/ }).waitFor()

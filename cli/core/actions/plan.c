@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "cli/core/actions/internal.h"
-#include "cli/core/forms/disk_count.h"
 #include "cli/core/output/text.h"
 
 /* --- the ids and further events of a statement --- */

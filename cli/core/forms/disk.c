@@ -199,7 +199,7 @@ int form_describe_changed_disk(struct form *form, struct fault *f)
 {
 	const char *size = fields_value(&form->event, "after_bytes");
 	const char *serial = fields_value(&form->event, "medium.serial");
-	/* The second half of an exchange confirms the records of its disk, as the first one does. */
+	/* The second half of an exchange confirms the records of its disk, like the first. */
 	const bool is_exchanged = form->kind->tag == TRAC__EVENT__BODY_MEDIUM_REMOVED && serial
 				  && form_disk_same(serial, form->known.storage.exchanged);
 	if (add_absent(&form->event, "medium.type", "other", f) < 0

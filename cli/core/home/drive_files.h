@@ -7,6 +7,9 @@
 
 #include "cli/core/home/home.h"
 
+#define SEALED_BACKUP "backup.sealed"
+/* The keys alone, encrypted with a passphrase. */
+#define SEALED_KEYS "keys.sealed"
 #define ARCHIVE_FILE "home.tar.gz"
 #define ATTACHMENTS "attachments"
 #define MANIFEST_FILE "manifest"
@@ -23,6 +26,8 @@ void drive_name_folder(const struct home *node, char out[NAME_MAX + 1]);
  * crash may leave some as NAME.new. The list ends with NULL. */
 extern const char *const backup_file[];
 bool backup_is_file_name(const char *name);
+/* Finds the file that holds the events: SEALED_BACKUP, or data.mdb up to version 1.6.0. */
+bool backup_find_data(const char *folder, char out[PATH_MAX]);
 
 /* Returns true if the regular file at this path was written by trac backup or trac sync. Only the
  * nearest depth directories above it can be a backup. */

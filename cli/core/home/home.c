@@ -28,6 +28,7 @@
 #include "store/files/keyfile.h"
 #include "store/files/owner.h"
 #include "store/home/address.h"
+#include "store/home/saved.h"
 #include "store/home/settings.h"
 
 /* --- who may use it --- */
@@ -160,6 +161,8 @@ int home_check_gone(const char *home, struct fault *f)
 int home_refuse(const char *home, enum home_state s, struct fault *f)
 {
 	char command[COMMAND_MAX];
+	if (saved_refuse_unfinished(home, f) < 0)
+		return -1;
 	s = home_state_behind(home, s);
 	if ((s == HOME_ABSENT || s == HOME_EMPTY) && home_check_gone(home, f) < 0)
 		return -1;

@@ -44,9 +44,8 @@ struct doctor_facts {
 	uint64_t disk_free, disk_size;   /* 0: not known */
 	int64_t made_ms;                 /* creation time of the home; 0: unknown */
 
-	/* the last backup, the last with sealed keys, and the last on another disk */
-	struct saved backup, keys, copy;
-	bool keys_seen;                  /* the sealed keys are there now */
+	/* the last backup, and the last on another disk */
+	struct saved backup, copy;
 	/* beside the last backup and copy: made before the last name was erased, and since */
 	struct doctor_old {
 		char folder[PATH_MAX];

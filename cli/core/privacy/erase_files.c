@@ -5,6 +5,7 @@
 #include "cli/core/attachments/attachments.h"
 #include "cli/core/corrections/corrections.h"
 #include "cli/core/home/home.h"
+#include "cli/core/home/staging.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/program.h"
@@ -340,6 +341,14 @@ static int look_copies(struct erase_files *e, bool cut, struct fault *f)
 	return 0;
 }
 
+static int remove_staged(struct erase_files *e, bool cut, struct fault *f)
+{
+	(void)f;
+	if (cut)
+		staging_sweep(e->home);
+	return 0;
+}
+
 static int look_attachments(struct erase_files *e, bool cut, struct fault *f)
 {
 	struct searching s = { .e = e, .f = f };
@@ -376,7 +385,8 @@ static const struct {
 	{ "bench/private.db bench/private.db-journal bench/private.db-wal", look_database },
 	/* tracd searches and redacts the events, and erase_say_left() reports the settings. */
 	{ "store/* hindsight/* rescued*.mdb tracd.conf", NULL },
-	/* This is a backup on its way to another machine. */
+	/* These are a backup that is being made or read, and one on its way to another machine. */
+	{ "tracd-staging-*", remove_staged },
 	{ "sending/*", NULL },
 	/* These hold keys, times, counts and the names of members, but no free text. */
 	{ "keys/* private/* *.vkey bench/api-*.pem .ssh/* invitations/* petitions/*", NULL },
@@ -384,6 +394,7 @@ static const struct {
 	{ "newcomers/* wanted/* store-damaged bench/private.db-suspect tracd.sock", NULL },
 	{ "told-alerts.json alerts-failed sql.state publication/* bench/*.lock", NULL },
 	{ "bench/private.db-shm bench/members.cache bench/last-erasure", NULL },
+	{ "recovery-confirmed restore-unfinished bench/certificates-acknowledged", NULL },
 };
 
 static int look_everywhere(struct erase_files *e, bool cut, struct fault *f)

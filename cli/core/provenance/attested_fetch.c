@@ -5,8 +5,8 @@
 
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
-#include "cli/core/output/observer.h"
 #include "cli/core/output/messages.h"
+#include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/wire/unpack.h"

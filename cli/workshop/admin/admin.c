@@ -6,7 +6,6 @@
 #include <sched.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -21,8 +20,8 @@
 #include "cli/node/standalone.h"
 #include "proto/members/invitation.h"
 #include "store/files/beside.h"
-#include "store/files/folder.h"
 #include "store/files/owner.h"
+#include "store/files/recovery.h"
 #include "store/home/settings_table.h"
 
 #define VALUES_MAX 4
@@ -91,36 +90,31 @@ static int enter_drive(const struct request *r, const char *drive, struct fault 
 	return fault_set(f, FAULT_IO, "the USB drive cannot be opened safely: %s", strerror(errno));
 }
 
-static int back_up_with(struct request *r, struct arguments *a, struct fault *f)
+static int back_up(struct request *r, struct fault *f)
 {
 	char *operand = (char *)(r->is_elevated ? "." : r->value[0]);
 	const char *drive = r->value[0];
 	if ((r->is_elevated ? enter_drive(r, drive, f) : check_drive(drive, f)) < 0)
 		return -1;
-	a->count = 1;
-	a->operand = &operand;
-	return run_verb(r, &verb_backup, a, f);
-}
-
-static int back_up(struct request *r, struct fault *f)
-{
-	return back_up_with(r, &(struct arguments){ 0 }, f);
-}
-
-static int copy_keys(struct request *r, struct fault *f)
-{
-	struct arguments a = { .given_count = 2,
-			       .given = { { "keys", "" }, { "passphrase-file", "-" } } };
-	const struct span passphrase = { (const uint8_t *)r->value[1], strlen(r->value[1]) };
-	const int fd = memfd_create("passphrase", MFD_CLOEXEC);
-	const bool is_input = fd >= 0 && folder_write(fd, passphrase, 0) == 0
-			      && dup2(fd, STDIN_FILENO) >= 0;
-	if (fd >= 0)
-		close(fd);
-	return is_input ? back_up_with(r, &a, f) : fault_set(f, FAULT_IO, "out of memory");
+	return run_verb(r, &verb_backup, &(struct arguments){ .count = 1, .operand = &operand }, f);
 }
 
 /* --- operations that run as the owner of the home --- */
+
+static int show_code(struct request *r, struct fault *f)
+{
+	const struct arguments a = { .given_count = 1, .given = { { "show-code", "" } } };
+	return owner_become(r->context.home, f) < 0 ? -1 : run_verb(r, &verb_backup, &a, f);
+}
+
+static int confirm_code(struct request *r, struct fault *f)
+{
+	struct recovery_code typed;
+	if (owner_become(r->context.home, f) < 0 || recovery_parse(r->value[0], &typed, f) < 0
+	    || recovery_confirm(r->context.home, &typed, f) < 0)
+		return -1;
+	return json_print(r->context.out, json_object(), f);
+}
 
 static int join(struct request *r, struct fault *f)
 {
@@ -182,7 +176,8 @@ static int run(struct request *r, const char *name, struct fault *f)
 		int (*run)(struct request *r, struct fault *f);
 	} operation[] = {
 		{ "backup", 1, back_up },
-		{ "keys", 2, copy_keys },
+		{ "code", 0, show_code },
+		{ "code", 1, confirm_code },
 		{ "join", 1, join },
 		{ "directory", VALUES_MAX, publish },
 	};

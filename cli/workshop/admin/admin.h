@@ -2,7 +2,7 @@
  * The operations of trac web that need the keys or the settings of the node:
  *
  *	backup     DRIVE
- *	keys       DRIVE, PASSPHRASE: a backup with the keys
+ *	code       no value, to read the recovery code, or the code, to confirm it
  *	join       INVITATION: only for a standalone workshop
  *	directory  the settings directory_accepts, contact, directory_hours and directory_contact
  *
@@ -21,7 +21,7 @@
 #include "proto/base/fault.h"
 
 /* Runs an operation, and prints the JSON of its command to out. value ends with NULL. Call it in a
- * process that ends afterwards: it may change the user and the standard input. */
+ * process that ends afterwards: it may change the user. */
 int admin_request(const char *home, const char *operation, const char *const *value, FILE *out,
 		  struct fault *f);
 

@@ -1,4 +1,4 @@
-/* Settings, tab Backup: a backup on a USB drive, the copy of the keys, and the last backups. */
+/* Settings, tab Backup: a backup on a USB drive, the recovery code, and the last backups. */
 #include <string.h>
 #include <sys/statvfs.h>
 
@@ -10,12 +10,16 @@
 #include "cli/workshop/app/page_settings.h"
 #include "cli/workshop/app/page_welcome.h"
 #include "cli/workshop/web/ui.h"
-#include "store/files/sealed.h"
+#include "store/files/recovery.h"
 #include "store/home/saved.h"
 
 #define DAY_MS INT64_C(86400000)
 /* The note about the last backup is green for this long. */
 #define RECENT_DAYS 7
+/* The result of a task stays available, but the code is shown only for this long. */
+#define SHEET_MS INT64_C(600000)
+
+static int64_t sheet_requested_ms;
 
 static const char *name_of(const char *drive)
 {
@@ -152,78 +156,56 @@ static void write_backup_form(struct visit *v, const struct drives *d)
 	settings_write_button(
 		v, _("Will be copied"),
 		_("<strong>The whole workshop, including names and photos.</strong> The copy is "
-		  "read back. Your other files stay on the USB drive. Keep it in a safe place, "
-		  "away from the workshop."),
+		  "encrypted, and read back. Your other files stay on the USB drive. Keep it away "
+		  "from the workshop."),
 		" class=\"primary\"" ICON("usb-drive"), _("Back up"));
 	ui_record_end(v);
 	html(v, "</form>\n");
 }
 
-static void write_passphrase(struct visit *v, const char *name, const char *label)
+static void write_confirmation_form(struct visit *v)
 {
+	form_begin(v, "/backup/confirm", " class=\"stack unprinted\"");
 	html(v,
-	     "<label>%s <input name=\"%s\" type=\"password\" autocomplete=\"new-password\" "
-	     "minlength=\"%d\" required></label>\n",
-	     label, name, PASSPHRASE_MIN);
+	     "<label>%s <input name=\"code\" autocomplete=\"off\" spellcheck=\"false\" "
+	     "required></label>\n",
+	     _("Recovery code <small>Type it from the printed sheet</small>"));
+	html(v, "<div class=\"actions\"><button class=\"primary\">%s</button></div>\n</form>\n",
+	     _("Confirm the code"));
 }
 
-static void write_keys_fields(struct visit *v, const struct drives *d)
+/* A phone sees only the state. */
+static void write_code(struct visit *v, bool may_change)
 {
+	const bool is_confirmed = recovery_is_confirmed(v->web->c->home);
+	ui_card_begin(v, _("Recovery code"),
+		      is_confirmed ? ui_badge(UI_OK, "", _("Confirmed"))
+				   : ui_badge(UI_WARN, "", _("Not confirmed")));
 	html(v, "<div class=\"stack\">\n<p>%s</p>\n",
-	     _("They sign the workshop's work. Without a copy of them, no backup can be restored."));
-	if (!d->count) {
-		html(v, "<p><strong>%s</strong></p>\n</div>\n", _("Plug in a USB drive"));
-		return;
+	     _("No backup can be restored without this code, and nobody can recover it for you."));
+	if (may_change) {
+		form_begin(v, "/backup/sheet", "");
+		html(v,
+		     "<div class=\"actions\"><button" ICON("key") ">%s</button></div>\n</form>\n",
+		     _("Show the sheet"));
 	}
-	write_choice(v, d);
-	write_confirmations(v, d);
-	write_passphrase(v, "passphrase",
-			 ui_text(_("Passphrase <small>At least %d characters</small>"),
-				 PASSPHRASE_MIN));
-	write_passphrase(v, "again", _("The same, a second time"));
-	html(v, "<p class=\"warn\">%s</p>\n</div>\n",
-	     _("Write it down, away from the USB drive: nobody can recover it."));
-	settings_write_button(
-		v, _("Will be copied"),
-		_("The signing keys, protected by this passphrase, with a new backup."),
-		ICON("key"), _("Copy the keys"));
-	ui_record_end(v);
-}
-
-/* d is NULL for a phone, which sees only the state. */
-static void write_keys(struct visit *v, const struct drives *d)
-{
-	struct saved keys;
-	const enum saved_keys state = saved_keys(v->web->c->home, &keys);
-	const bool are_copied = state == KEYS_SEALED || state == KEYS_AWAY;
-	const bool is_folded = are_copied && !*visit_arg(v, "keys");
-	form_begin(v, "/backup/keys", " class=\"card\"");
-	html(v, "<header><h2>%s</h2>%s</header>\n", _("Signing keys"),
-	     are_copied            ? ui_badge(UI_OK, "", _("Copied"))
-	     : state == KEYS_ALONE ? ui_badge(UI_WARN, "", _("Never copied"))
-				   : ui_badge(UI_WARN, "", _("To copy again")));
-	if (is_folded)
-		html(v, "<p>%s</p>\n",
-		     ui_text(_("%s, on \"%s\""), ui_time(keys.at_ms), describe_place(keys.folder)));
-	if (d && is_folded)
-		html(v, "<p>%s</p>\n",
-		     ui_link("", ICON("key"), "/backup?keys=1", _("Copy again…")));
-	else if (d)
-		write_keys_fields(v, d);
-	html(v, "</form>\n");
+	if (may_change && !is_confirmed)
+		write_confirmation_form(v);
+	html(v, "</div>\n");
+	ui_card_end(v);
 }
 
 /* --- the page --- */
 
-/* done: a sentence about the task that has just ended, or NULL. */
-static void write_page(struct visit *v, const char *done)
+/* done and advice are about the task that has just ended. done may be NULL. */
+static void write_page(struct visit *v, const char *done, const char *advice)
 {
 	static struct drives d;
 	struct saved copy;
 	saved_read(v->web->c->home, "last-copy", &copy);
 	settings_write_tabs(v, "/backup");
 	if (done)
-		ui_note(v, UI_OK, done, _("You can eject the USB drive."));
+		ui_note(v, UI_OK, done, advice);
 	else
 		write_state(v, &copy);
 	const bool may_change = settings_may_change(v);
@@ -234,7 +216,7 @@ static void write_page(struct visit *v, const char *done)
 		write_backup_form(v, &d);
 	write_last(v, &copy);
 	html(v, "</div>\n");
-	write_keys(v, may_change ? &d : NULL);
+	write_code(v, may_change);
 	html(v, "</div>\n");
 }
 
@@ -244,7 +226,7 @@ static int show_backup(struct visit *v, struct fault *f)
 	if (state != HOME_GOOD)
 		return home_refuse(v->web->c->home, state, f);
 	frame_titled(v, _("Settings"));
-	write_page(v, NULL);
+	write_page(v, NULL, "");
 	frame_end(v);
 	return 0;
 }
@@ -256,9 +238,8 @@ static void show_done(struct visit *v, const struct task *t, const json_t *done)
 		task_refusal(v, t);
 		return;
 	}
-	write_page(v, number_in(done, "keys")
-			      ? _("The keys and the backup are on the USB drive, and verified.")
-			      : _("The backup is on the USB drive, and verified."));
+	write_page(v, _("The backup is on the USB drive, and verified."),
+		   _("You can eject the USB drive."));
 	if (json_array_size(left_out))
 		ui_note(v, UI_WARN, _("Some files are not in the backup."),
 			_("If the problem continues, contact the administrator of this computer."));
@@ -266,7 +247,42 @@ static void show_done(struct visit *v, const struct task *t, const json_t *done)
 		frame_admin(v, json_string_value(json_array_get(left_out, i)));
 }
 
-/* A backup holds names, which must not leave on a donor's disk. */
+static void show_confirmed(struct visit *v, const struct task *t, const json_t *done)
+{
+	(void)t;
+	(void)done;
+	write_page(v, _("The recovery code is confirmed."),
+		   _("Keep the sheet away from this computer and from the backups."));
+}
+
+static void show_sheet(struct visit *v, const struct task *t, const json_t *done)
+{
+	struct home h;
+	(void)t;
+	if (!settings_may_change(v) || clock_steady_ms() - sheet_requested_ms > SHEET_MS
+	    || home_read_keyless(v->web->c->home, &h, &(struct fault){ 0 }) < 0) {
+		write_page(v, NULL, "");
+		return;
+	}
+	ui_card_begin(v,
+		      ui_text(_("Recovery sheet %s of %s"),
+			      foreign(text_in(done, "recovery_code_id")), foreign(h.self.key.name)),
+		      ui_text("<button data-print" ICON("printer") ">%s</button>", _("Print")));
+	html(v, "<div class=\"stack\">\n<p class=\"total\"><strong><code>%s</code></strong></p>\n",
+	     foreign(text_in(done, "recovery_code")));
+	html(v, "<p>%s %s</p>\n",
+	     _("Print this sheet, or copy it by hand. Keep it away from this computer and from the "
+	       "backups."),
+	     _("No backup can be restored without this code, and nobody can recover it for you."));
+	html(v, "<p>%s</p>\n",
+	     _("The code is useless without a backup on another drive. To restore one, run: sudo "
+	       "trac restore --from DIR"));
+	html(v, "<p class=\"unprinted\">%s</p>\n</div>\n",
+	     ui_link("primary", "", "/backup", _("Continue")));
+	ui_card_end(v);
+}
+
+/* A donor's disk leaves the workshop, and the backup with it. */
 static int check_confirmed(const struct visit *v, struct fault *f)
 {
 	static struct drives d;
@@ -291,14 +307,21 @@ static int back_up(void *visit, FILE *out, struct fault *f)
 					 : admin_request(v->web->c->home, "backup", value, out, f);
 }
 
-static int copy_keys(void *visit, FILE *out, struct fault *f)
+static int read_sheet(void *visit, FILE *out, struct fault *f)
 {
 	const struct visit *v = visit;
-	const char *const value[] = { visit_arg(v, "drive"), visit_arg(v, "passphrase"), NULL };
-	if (strcmp(value[1], visit_arg(v, "again")) != 0)
-		return fault_set(f, FAULT_INPUT, "the two passphrases differ. Try again");
-	return check_confirmed(v, f) < 0 ? -1
-					 : admin_request(v->web->c->home, "keys", value, out, f);
+	return admin_request(v->web->c->home, "code", (const char *const[]){ NULL }, out, f);
+}
+
+/* A typing error is refused before anybody is asked for a password. */
+static int confirm_code(void *visit, FILE *out, struct fault *f)
+{
+	const struct visit *v = visit;
+	const char *const value[] = { visit_arg(v, "code"), NULL };
+	struct recovery_code typed;
+	if (recovery_parse(value[0], &typed, f) < 0)
+		return -1;
+	return admin_request(v->web->c->home, "code", value, out, f);
 }
 
 static int start_backup(struct visit *v, struct fault *f)
@@ -306,14 +329,23 @@ static int start_backup(struct visit *v, struct fault *f)
 	return settings_start(v, back_up, "/backup", show_done, f);
 }
 
-static int start_keys(struct visit *v, struct fault *f)
+static int start_sheet(struct visit *v, struct fault *f)
 {
-	return settings_start(v, copy_keys, "/backup?keys=1", show_done, f);
+	if (settings_start(v, read_sheet, "/backup", show_sheet, f) < 0)
+		return -1;
+	sheet_requested_ms = clock_steady_ms();
+	return 0;
+}
+
+static int start_confirmation(struct visit *v, struct fault *f)
+{
+	return settings_start(v, confirm_code, "/backup", show_confirmed, f);
 }
 
 const struct web_page pages_backup[] = {
 	{ "/backup/start", WEB_HERE, start_backup },
-	{ "/backup/keys", WEB_HERE, start_keys },
+	{ "/backup/sheet", WEB_HERE, start_sheet },
+	{ "/backup/confirm", WEB_HERE, start_confirmation },
 	{ "/backup", WEB_APART, show_backup },
 	{ 0 },
 };

@@ -208,7 +208,7 @@ static void show_joined(struct visit *v, const struct task *t, const json_t *don
 	else
 		ui_note(v, UI_WARN, _("The hub has accepted the invitation."),
 			_("The network has not confirmed it yet. This workshop will connect by itself."));
-	ui_note(v, UI_WARN, _("Copy the keys again."),
+	ui_note(v, UI_WARN, _("Make a new backup."),
 		_("Earlier backups would restore this workshop as a standalone one."));
 	html(v, "<p>%s</p>\n", ui_link("primary", ICON("usb-drive"), "/backup", _("Back up…")));
 }

@@ -262,7 +262,7 @@ static const char *describe_problem(const struct doctor_line *l)
 		{ "disk", N_("The disk of this computer is almost full") },
 		{ "fence", N_("Records cannot be signed or sent at the moment") },
 		{ "hubs", N_("Too few hubs have cosigned (confirmed) this workshop's records") },
-		{ "keys", N_("The workshop's keys have no backup") },
+		{ "keys", N_("The recovery code is not confirmed") },
 		{ "links", N_("No hub has been reached for a long time") },
 		{ "member", N_("This workshop is not a member of the network") },
 		{ "private", N_("The workshop's private data are damaged or unreadable") },
@@ -276,21 +276,23 @@ static const char *describe_problem(const struct doctor_line *l)
 	return _("The workshop's program reports a problem");
 }
 
-/* Whether a backup with the keys on a USB drive solves the problem. */
+/* Whether a backup on a USB drive solves the problem. */
 static bool needs_backup(const struct doctor_line *l)
 {
-	return !strcmp(l->name, "backup") || !strcmp(l->name, "copy") || !strcmp(l->name, "keys");
+	return !strcmp(l->name, "backup") || !strcmp(l->name, "copy");
 }
 
 void settings_write_todo(struct visit *v)
 {
 	static struct checks c;
-	const struct doctor_line *unsaved = NULL, *other = NULL;
+	const struct doctor_line *unsaved = NULL, *code = NULL, *other = NULL;
 	unsigned others = 0;
 	run_checks(v, &c);
 	for (const struct doctor_line *l = c.line + c.count; l-- > c.line;) {
 		if (l->code && needs_backup(l)) {
 			unsaved = l;
+		} else if (l->code && !strcmp(l->name, "keys")) {
+			code = l;
 		} else if (l->code) {
 			other = l;
 			others++;
@@ -301,6 +303,11 @@ void settings_write_todo(struct visit *v)
 		ui_row_begin(v, ui_tile(UI_WARN, ""), "/backup", describe_problem(unsaved),
 			     _("Plug in a USB drive and back up, so that the workshop survives a "
 			       "failure of this computer."));
+		ui_row_end(v);
+	}
+	if (code && !is_empty) {
+		ui_row_begin(v, ui_tile(UI_WARN, ""), "/backup", describe_problem(code),
+			     _("Print the recovery sheet, and type its code back."));
 		ui_row_end(v);
 	}
 	if (other) {

@@ -24,7 +24,7 @@ void welcome_write_restore(struct visit *v)
 	write_command(v,
 		      _("On the new computer, plug in the USB drive and type this command in a "
 			"terminal. FOLDER is the folder on the drive whose name begins with "
-			"\"tracd-\". You need the passphrase of the keys."),
+			"\"tracd-\". You need the recovery sheet."),
 		      _("restore --from FOLDER"));
 }
 
@@ -83,8 +83,8 @@ static const struct {
 		      "finds its device."),
 		   "/import", ICON("upload"), N_("Import reports") },
 	[BACK_UP] = { ICON("usb-drive"), N_("Back up"),
-		      N_("Plug in a USB drive and choose a passphrase. The workshop will survive a "
-			 "failure of this computer."),
+		      N_("Print the recovery sheet, and plug in a USB drive. The workshop will "
+			 "survive a failure of this computer."),
 		      "/backup", ICON("usb-drive"), N_("Back up…") },
 };
 

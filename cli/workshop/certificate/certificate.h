@@ -169,8 +169,8 @@ struct verified_certificate {
 int certificate_verify(const struct certificate_files *files, struct verified_certificate *out,
 		       struct fault *f);
 void certificate_verified_clear(struct verified_certificate *v);
-/* Lists the devices and disks that it counts as erased, and that the events of the node in that home
- * no longer show as erased. Returns JSON null if no node answers. */
+/* Lists the devices and disks that it counts as erased, and that the events of the node in that
+ * home no longer show as erased. Returns JSON null if no node answers. */
 json_t *certificate_find_contradicted(const char *home, const struct verified_certificate *k);
 /* Returns the private texts in the PDF, for typed_close(). Returns NULL if it has none, or if its
  * signature does not cover the bundle. */

@@ -57,8 +57,10 @@ say "a backup does not contain the unencrypted TLS key"
 [ -s "$home/bench/api-key.pem" ] || fail "the API has no key"
 touch "$home/notes.txt"
 exits 0 trac authority backup "$WORK/saved"
-says notes.txt tar -tzf "$WORK/saved/home.tar.gz"
+exits 0 trac copy restore --from "$WORK/saved" --keys "$home/keys"
+says notes.txt find "$WORK/copy"
 if grep api-key "$WORK/out"; then fail "the backup contains the key"; fi
+rm -r "$WORK/copy"
 
 say "scopes"
 curl_answers 200 GET /openapi.json "${tls[@]}"

@@ -100,6 +100,6 @@ rm -r "$WORK/saved/$young" "$WORK/saved/$today"*
 stop alpha
 mv "$WORK/alpha/store/data.mdb" "$WORK/aside"
 if trac alpha backup "$WORK/saved" --keep-days 30 2>/dev/null; then fail "saved without a store"; fi
-[ -e "$WORK/saved/2020-01-01/data.mdb" ] || fail "the only good backup is gone"
+[ -e "$WORK/saved/2020-01-01/backup.sealed" ] || fail "the only good backup is gone"
 mv "$WORK/aside" "$WORK/alpha/store/data.mdb"
 check_all

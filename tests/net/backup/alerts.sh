@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A failed or old copy and removed sealed keys raise an alert.
+# A failed or old copy raises an alert, and so does one that lacks the current keys.
 # area: backup
 # cost: light
 set -euo pipefail
@@ -34,7 +34,7 @@ say "a failed copy is reported at once, until one succeeds"
 refused 69 'does not exist' trac alpha backup --copy
 doctor_prints '!!  copy .*failed'
 mkdir /mnt/copies
-trac alpha backup --quiet --copy --keys "${PASSPHRASE[@]}"
+trac alpha backup --quiet --copy
 doctor_prints 'ok  copy'
 
 say "a change of the settings does not make an old copy recent"
@@ -42,18 +42,14 @@ sed -i "s/^[^ ]*/$(date -u -d '40 days ago' +%FT%TZ)/" "$WORK/alpha/last-copy"
 touch "$WORK/alpha/tracd.conf"
 doctor_prints '!!  copy .*40 days'
 
-say "sealed keys pass from one copy to the next, and are missed when they are removed"
-trac alpha backup --quiet --copy --keep 1
-doctor_prints 'ok  keys .*is in /mnt/copies'
-rm /mnt/copies/*/keys.sealed
-doctor_prints '!!  keys .*no longer in'
-trac alpha backup --quiet --keys /mnt "${PASSPHRASE[@]}"
-doctor_prints 'ok  keys .*is in /mnt'
-rm /mnt/keys.sealed
-doctor_prints '!!  keys .*no longer in'
+say "a copy from before a new code does not count"
+trac alpha backup --quiet --copy
+trac alpha backup --new-code >/dev/null
+doctor_prints '!!  copy .*older than'
+trac alpha backup --quiet --copy
+doctor_prints 'ok  copy'
 
 say "a disk that was taken away raises no alert"
-trac alpha backup --quiet --keys /mnt/copies "${PASSPHRASE[@]}"
 umount /mnt
-doctor_prints 'ok  keys .*cannot be checked now'
+doctor_prints 'ok  copy'
 check_all

@@ -4,13 +4,17 @@
 # cost: light
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
+if [ -z "${OWN_MOUNTS:-}" ]; then
+	unshare -rm true 2>/dev/null || { echo "not possible: no mount namespaces"; exit 0; }
+	OWN_MOUNTS=1 exec unshare -rm bash tests/net/backup/before-join.sh
+fi
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 # shellcheck source=tests/net/backup/workshop.bash
 . tests/net/backup/workshop.bash
 
-# The notes of a backup on another disk; this test has only one.
-as_on_drive() { echo "$(date -u +%FT%TZ) /media/stick" | tee "$WORK"/alpha/last-{copy,keys} >/dev/null; }
+# The notes of a backup on another disk.
+as_on_drive() { echo "$(date -u +%FT%TZ) /media/stick" >"$WORK/alpha/last-copy"; }
 stale_checks() {
 	trac alpha reload >/dev/null
 	trac alpha doctor --json 2>/dev/null | jq -r '[.checks[] | select(.says | test("before this workshop joined"))
@@ -25,9 +29,9 @@ trac alpha backup -q --keys "${PASSPHRASE[@]}" "$WORK/usb"
 as_on_drive
 
 say "after joining, that backup raises alerts"
-says 'backup --keys DIR' trac alpha join --yes "$(trac authority invite lac)"
+says 'backup DIR' trac alpha join --yes "$(trac authority invite lac)"
 joined alpha
-[ "$(stale_checks)" = 'backup keys copy' ] || fail "$(trac alpha doctor)"
+[ "$(stale_checks)" = 'backup copy' ] || fail "$(trac alpha doctor)"
 receive alpha 5CG2MEMBER
 wait_for 30 "the authority has the event" shows authority 5CG2MEMBER
 
@@ -45,15 +49,14 @@ refused 77 "lacks that member's keys" trac keyless join --yes "$invitation"
 exits 77 trac thief join --yes --commune 31555 "$invitation"
 
 say "in a terminal, trac join offers a new backup"
+mount -t tmpfs none /mnt
 /usr/bin/python3 - "$BIN/trac" "$WORK" "$invitation" <<'END' || fail "the dialogue"
 import os, pty, sys
 trac, work, invitation = sys.argv[1:]
 pid, terminal = pty.fork()
 if pid == 0:
     os.execv(trac, [trac, '--home', work + '/alpha', 'join', invitation])
-words = 'four words for one test'
-for prompt, answer in [('yes or no: ', 'yes'), ('later): ', work + '/new'), (': ', words),
-                       (': ', words), ('encrypted', None)]:
+for prompt, answer in [('yes or no: ', 'yes'), ('later): ', '/mnt'), ('encrypted', None)]:
     seen = ''
     while not (seen.endswith(prompt) if answer else prompt in seen):
         seen += os.read(terminal, 4096).decode()
@@ -61,8 +64,7 @@ for prompt, answer in [('yes or no: ', 'yes'), ('later): ', work + '/new'), (': 
     os.write(terminal, (answer or '').encode() + b'\n')
 sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
 END
-says 'is a backup of lac' trac alpha restore --check "$WORK/new" "${PASSPHRASE[@]}"
-as_on_drive
+says 'is a backup of lac' trac alpha restore --check /mnt
 [ -z "$(stale_checks)" ] || fail "$(trac alpha doctor)"
 
 say "both histories are whole on both nodes, without a fork"

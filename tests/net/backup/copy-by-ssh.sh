@@ -46,7 +46,7 @@ cat >"$WORK/bin/sftp" <<END
 #!/bin/sh
 $(command -v sftp) -oUserKnownHostsFile=$SSH/known -oIdentityFile=$SSH/key \
 	-oIdentitiesOnly=yes -oIdentityAgent=none "\$@" || exit
-[ ! -e $SSH/damage ] || [ ! -e back ] || echo x >>back/data.mdb
+[ ! -e $SSH/damage ] || [ ! -e back ] || echo x >>back/backup.sealed
 END
 chmod 755 "$WORK/bin/sftp"
 PATH=$WORK/bin:$PATH
@@ -102,8 +102,8 @@ say "a copy is sent, read back, and known to doctor; what was cut off goes"
 mkdir -p "$OTHER/space/saved/alpha/2020-01-01.part/attachments"
 echo half >"$OTHER/space/saved/alpha/2020-01-01.part/data.mdb"
 chmod -R 777 "$OTHER/space/saved/alpha"
-echo four words for a test >"$WORK/words"
-copy --keys --passphrase-file "$WORK/words"
+confirm_code alpha
+copy
 today=$(names)
 today=${today% }
 [[ $today =~ ^20[0-9]{2}-[0-9]{2}-[0-9]{2}$ ]] || fail "there is $today"
@@ -122,11 +122,11 @@ copy --keep 1
 if is_missed; then fail "it is missed although it came"; fi
 for one in "$SAVED/$today"-*; do mv "$one" "$SAVED/$today${one##*-??????}"; done
 
-say "the oldest go, but none that holds more; the sealed keys are taken along"
+say "the oldest go, but none that holds more"
 # as released versions sent them; one is of another node that had the name, or of this one before
 # a restore
 for day in 2020-01-01 2020-01-02; do cp -a "$SAVED/$today" "$SAVED/$day"; done
-rm "$SAVED"/2020-*/{private.db,home.tar.gz}
+for one in "$SAVED"/2020-*; do mv "$one/backup.sealed" "$one/data.mdb"; done
 copy --keep 3
 grep -q '2020-01-01 was not removed: this backup dates from before' "$WORK/out" ||
 	fail "$(cat "$WORK/out")"
@@ -135,7 +135,6 @@ touch -d 2019-12-31 "$WORK/alpha/authority.vkey"
 copy --keep 3 --json
 [[ $(names) =~ ^"2020-01-02 $today $today"-[0-9]{6}\ $ ]] || fail "there are $(names)"
 tr -d '\n' <"$WORK/out" | grep -q '"removed": \[ *"[^"]*2020-01-01"' || fail "$(cat "$WORK/out")"
-cmp "$OTHER/space/saved/alpha/$today"{,-*}/keys.sealed || fail "the sealed keys are lost"
 stop alpha
 cp -a "$WORK/alpha/store" "$WORK/old"
 start alpha
@@ -154,11 +153,11 @@ say "none is fetched to be removed"
 mv "$WORK/alpha/store" "$WORK/old"
 mv "$WORK/newest" "$WORK/alpha/store"
 rm -r "$SAVED"
-copy --keys --passphrase-file "$WORK/words"
+copy
 mv "$SAVED/$today" "$SAVED/2020-01-01"
 mv "$SAVED/$today.held" "$SAVED/2020-01-01.held"
-chmod 000 "$SAVED/2020-01-01/data.mdb"
-: >"$SAVED/2020-01-01/attachments/$(sha256sum "$WORK/words" | cut -c1-64)"
+chmod 000 "$SAVED/2020-01-01/backup.sealed"
+: >"$SAVED/2020-01-01/attachments/$(sha256sum "$WORK/alpha.code" | cut -c1-64)"
 copy --keep 1
 grep -q '2020-01-01 was not removed: the old backup contains an attachment' "$WORK/out" || fail "$(cat "$WORK/out")"
 rm -r "$SAVED/2020-01-01/attachments/"* "${SAVED:?}/$today" "${SAVED:?}/$today.held"
@@ -204,7 +203,7 @@ say "the lost node comes back from what scp fetches there"
 rm -r "$WORK/alpha" "$WORK/alpha.fence"
 scp -qr -P "$AT" -oUserKnownHostsFile="$SSH/known" -i "$SSH/key" \
 	"$login@127.0.0.1:$OTHER/space/saved/alpha" "$WORK/fetched"
-trac alpha restore --from "$WORK/fetched" --passphrase-file "$WORK/words" >"$WORK/out" ||
+trac alpha restore --from "$WORK/fetched" --passphrase-file "$WORK/alpha.code" >"$WORK/out" ||
 	fail "$(cat "$WORK/out")"
 start authority
 start alpha

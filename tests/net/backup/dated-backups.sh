@@ -63,8 +63,8 @@ if [ -e "$old" ] || [ ! -e "$SAVED/$today" ]; then fail "the newer one was remov
 say "the oldest go, what a crash left half-made too"
 rm -r "$SAVED/$today-"*
 for day in 2020-01-01 2020-01-02 2020-01-03; do cp -a "$SAVED/$today" "$SAVED/$day"; done
-rm "$SAVED/2020-01-03/data.mdb"
-printf 'cut off' >"$SAVED/2020-01-03/data.mdb.new"
+rm "$SAVED"/2020-01-03/{backup.sealed,manifest}
+printf 'cut off' >"$SAVED/2020-01-03/backup.sealed.new"
 rm -r "${SAVED:?}/$today"
 back_up 2 --json
 there 2020-01-02 "$today"
@@ -102,20 +102,20 @@ say "a full disk"
 mkdir "$WORK/tight"
 if mount -t tmpfs -o size=32k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
-	refused "no room\|disk is full" trac alpha backup "$WORK/tight" --keep 3
-	refused "no room\|disk is full" trac alpha backup "$WORK/tight/one"
+	refused "No space left" trac alpha backup "$WORK/tight" --keep 3
+	refused "No space left" trac alpha backup "$WORK/tight/one"
 	[ -z "$(find "$WORK/tight" -mindepth 1)" ] || fail "left: $(find "$WORK/tight")"
 else
 	say "not possible: a full disk needs root to mount one"
 fi
 refused "a number from 1" trac alpha backup "$SAVED" --keep 0
-refused "is the data directory of this node" trac alpha backup "$WORK/alpha" --keep 3
+refused "is the data directory of a node" trac alpha backup "$WORK/alpha" --keep 3
 
 say "the newest comes back"
 rm -r "$SAVED/2020-01-02"
 cp -a "$SAVED/$today" "$SAVED/2020-01-01"
 cp -a "$SAVED/$today/." "$SAVED"
-touch -d 2020-01-01 "$SAVED/data.mdb"
+touch -d 2020-01-01 "$SAVED/backup.sealed"
 mv "$WORK/alpha/keys" "$WORK/keys"
 rm -r "$WORK/alpha"
 trac alpha restore --from "$SAVED" --keys "$WORK/keys" >"$WORK/out" || fail "$(cat "$WORK/out")"

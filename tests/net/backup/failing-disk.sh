@@ -26,7 +26,7 @@ shop=disk/shop
 backs_up() {
 	assert_json ".own_entries == $1 and .private.recipients == $1 and .left_out == []" \
 		trac $shop backup "$WORK/backup" --json
-	[ -z "$(find "$WORK/backup" -name 'private.db?*')" ] || fail "a temporary file remains"
+	[ -z "$(find "$WORK" -name 'private.db.part*')" ] || fail "a temporary file remains"
 }
 trac $shop init standalone --name shop --commune 31555 >/dev/null
 start_holding $shop

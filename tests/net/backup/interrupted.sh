@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A backup that is killed at any step never passes for complete, and never costs a restore anything.
 # area: backup
-# cost: light
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
@@ -33,24 +33,25 @@ check_killed() {
 	json_matches 'if .complete then [.own_entries, .attachments] | . == [1, 2] or . == [2, 4]
 		else .attachments >= 2 end' cat "$WORK/restored" || fail "$step: $(cat "$WORK/restored")"
 	if json_matches .complete cat "$WORK/restored"; then
-		exits 0 trac new restore --check "$WORK/drive"
+		exits 0 trac lac restore --check "$WORK/drive"
 	else
 		grep -q 'was interrupted' "$WORK/err" || fail "$step: the restore gives no warning"
-		refused 2 'not a complete backup' trac new restore --check "$WORK/drive"
+		refused 2 'not a complete backup' trac lac restore --check "$WORK/drive"
 		incomplete=$((incomplete + 1))
 	fi
 	exits 0 trac lac backup "$WORK/drive" "${@:2}"
-	assert_json '.complete and .attachments == 4' trac new restore --check "$WORK/drive" --json
+	assert_json '.complete and .attachments == 4' trac lac restore --check "$WORK/drive" --json
 	while read -r store; do
 		grep -qx end "${store%/*}/manifest" || fail "$step: ${store%/*} stays: $(ls -A "${store%/*}")"
-	done < <(find "$WORK/drive" -name tracd.conf)
+	done < <(find "$WORK/drive" -name backup.sealed)
 	[ -z "$(find "$WORK/drive" -name '*.part' -o -name '*.new*')" ] || fail "$step: $(find "$WORK/drive")"
+	[ -z "$(find "$WORK/lac" -name 'tracd-staging-*')" ] || fail "$step: unencrypted files remain"
 }
 
 for layout in 'dated --keep 7' single; do
 	read -ra words <<<"$layout"
 	incomplete=0
-	for call in fsync rename,renameat,renameat2 linkat mkdir; do
+	for call in write fsync rename,renameat,renameat2 unlink,unlinkat linkat mkdir; do
 		for ((n = 1; ; n++)); do
 			step="$layout, $call $n"
 			rm -rf "$WORK/drive"
@@ -67,13 +68,13 @@ say "an attachment that the list names is missed, and is taken from another back
 cp -a "$WORK/drive" "$WORK/before-dated/copy"
 lost=$(find "$WORK/before-single/attachments" -type f -regex '.*/[0-9a-f]+' -printf '%f\n' -quit)
 rm "$WORK/before-dated/copy/attachments/$lost"
-exits 2 trac new restore --check "$WORK/before-dated"
+exits 2 trac lac restore --check "$WORK/before-dated"
 grep -q "$lost is missing" "$WORK/out" || fail "$(cat "$WORK/out")"
 restore "$WORK/before-dated"
 json_matches '.attachments == 4 and .damaged == 0' cat "$WORK/out" || fail "$(cat "$WORK/out")"
 
-say "a copy that lacks its private database is passed over"
-rm "$WORK/before-dated/copy/private.db"
+say "a truncated copy is passed over"
+truncate -s -100 "$WORK/before-dated/copy/backup.sealed"
 restore "$WORK/before-dated"
 json_matches '.own_entries == 1 and .complete' cat "$WORK/out" || fail "$(cat "$WORK/out")"
 grep -q 'copy is damaged' "$WORK/err" || fail "$(cat "$WORK/err")"

@@ -15,7 +15,6 @@ start authority
 revoked=$(<"$WORK/shop.invitation") used=$(<"$WORK/alpha.invitation")
 exits 0 trac authority backup "$WORK/new"
 says invitations/ tar -tf "$WORK/old/home.tar.gz"
-! prints invitations/ tar -tf "$WORK/new/home.tar.gz" || fail "the backup contains invitations"
 exits 0 trac authority invite --revoke shop
 exits 0 trac alpha join --yes "$used"
 publishes alpha 5CG8INV001

@@ -10,14 +10,14 @@ cd "$(dirname "$0")/../../.."
 . tests/net/backup/workshop.bash
 
 DATABASE=$WORK/alpha/bench/private.db
-sums() { (cd "$1" && sha256sum private.db data.mdb); }
+sums() { (cd "$1" && sha256sum backup.sealed); }
 zero() { dd if=/dev/zero of="$1" bs=1 seek="$2" count="$3" conv=notrunc status=none; }
 dated() { trac alpha backup "$WORK/days" --keep 1 --json; }
 is_kept() {
 	refused 77 'holds private data' trac alpha backup "$WORK/stick"
 	[ "$(sums "$WORK/stick")" = "$before" ] || fail "the backup on the drive has changed"
 	assert_json 'any(.told[]; contains("holds private data"))' dated
-	grep -q Morvan "$last/private.db" || fail "the last dated copy is gone"
+	[ -e "$last/backup.sealed" ] || fail "the last dated copy is gone"
 }
 
 start_workshop
@@ -30,7 +30,10 @@ say "a name that was removed on purpose disappears from the backups"
 trac alpha people --remove "Yann Guezennec" >/dev/null
 trac alpha backup --quiet "$WORK/stick" --keys "${PASSPHRASE[@]}"
 assert_json '.removed | length == 1' dated
-if grep -ril Guezennec "$WORK/stick" "$WORK/days"; then fail "the name is still in a backup"; fi
+for backup in stick days; do
+	unpack "$WORK/$backup" alpha
+	if grep -ril Guezennec "$WORK/unpacked"; then fail "the name is still in a backup"; fi
+done
 stop alpha
 cp "$DATABASE" "$WORK/earlier.db"
 start alpha
@@ -82,15 +85,17 @@ says "Zoe Quelennec" trac alpha household 5CG9000001
 trac alpha backup --quiet "$WORK/stick"
 assert_json "any(.removed[]; . == \"$last\")" dated
 
-say "damage in a backup is found before anything is restored"
+rm -r "$WORK"/{lost,other,unpacked}
+check_all
+
+say "damage in an unencrypted backup is found before anything is restored"
+open_stored network 1.6.0
 for file in private.db home.tar.gz; do
 	rm -rf "$WORK/bad"
-	cp -a "$WORK/stick" "$WORK/bad"
+	cp -a "$WORK/backup" "$WORK/bad"
 	size=$(stat -c %s "$WORK/bad/$file")
 	zero "$WORK/bad/$file" $((size - 40)) 40
-	refused 2 "$file is damaged" trac new restore --check "$WORK/bad"
-	refused 2 "$file is damaged" trac new restore --from "$WORK/bad" "${PASSPHRASE[@]}"
+	refused 2 "$file is damaged" trac new restore --check "$WORK/bad" --keys "$WORK/alpha/keys"
+	refused 2 "$file is damaged" trac new restore --from "$WORK/bad" --keys "$WORK/alpha/keys"
 	[ ! -e "$WORK/new" ] || fail "a refused restore has left a home"
 done
-rm -r "$WORK/lost" "$WORK/other"
-check_all

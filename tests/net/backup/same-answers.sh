@@ -45,7 +45,7 @@ answers() {
 }
 files() {
 	(cd "$1" && find . -type f -printf '%p %m\n') |
-		grep -Ev 'last-|restored|/lock|/journal|db-(wal|shm)' | sort
+		grep -Ev 'last-|restored|recovery-confirmed|/lock|/journal|db-(wal|shm)' | sort
 }
 
 start_workshop
@@ -75,14 +75,12 @@ kill "$web"
 
 mkdir "$WORK/stick"
 trac alpha backup --quiet "$WORK/stick/alpha" --keep 7 --keys "${PASSPHRASE[@]}"
-if tar -tf "$WORK"/stick/alpha/*/home.tar.gz | grep -E 'ssh|\.key'; then fail "secrets are saved"; fi
 rm -r "$WORK/alpha/.ssh" "$WORK/alpha/keys.old"
 lose_disk
 
-say "--keys with a drive that has no keys names its backup"
+say "the keys on one drive open the backup on another"
 cp -a "$WORK/stick" "$WORK/second"
 find "$WORK/second" -name keys.sealed -delete
-refused 64 "restore --from $WORK/second --keys KEYS" trac alpha restore --keys "$WORK/second"
 exits 0 trac advised restore --from "$WORK/second" --keys "$WORK/stick" "${PASSPHRASE[@]}"
 
 say "--keys with the folder of the drive uses the backup on it"

@@ -17,10 +17,12 @@ has_all() {
 	says "scratch on" trac alpha note 5CG9000001
 	says "Zoe Quelennec" trac alpha household 5CG9000001
 }
-assert_json '.private | .people == 1 and .notes == 1' trac alpha restore --check "$WORK/old" --json
+assert_json '.private | .people == 1 and .notes == 1' \
+	trac alpha restore --check "$WORK/old" --json --keys "$WORK/alpha/keys"
 
 say "after the upgrade, an old backup is replaced"
 start alpha
+confirm_code alpha
 cp -a "$WORK/old" "$WORK/copy"
 trac alpha backup --quiet "$WORK/copy"
 [ ! -e "$WORK/copy/people" ] || fail "the old address book stays in the backup"
@@ -34,10 +36,15 @@ lose_disk
 trac alpha restore --quiet --keys "$WORK/old/keys.sealed" "${PASSPHRASE[@]}"
 recover 2
 trac alpha people --add "Karim Benali" >/dev/null
-refused 77 'holds private data' trac alpha backup "$WORK/old"
+confirm_code alpha
+cp -a "$WORK/old" "$WORK/kept"
+says 'holds private data' trac alpha backup "$WORK/kept"
 stop alpha
 start bare
-refused 77 'holds private data' trac bare backup "$WORK/old"
+confirm_code bare
+cp -a "$WORK/old" "$WORK/kept-too"
+says 'holds private data' trac bare backup "$WORK/kept-too"
+ls "$WORK"/kept{,-too}/people >/dev/null
 stop bare
 trac alpha restore --quiet --private "$WORK/old"
 start alpha

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A backup contains all that a node needs to go on: attachments, the review list and, encrypted with
-# a passphrase, its keys. It can be checked without a restore, and restored. Only who the
+# A backup contains all that a node needs to go on: attachments, the review list and its keys. A
+# passphrase can also open it. It can be checked without a restore, and restored. Only who the
 # beneficiaries are is in none, as trac forget must be able to destroy that.
 # area: backup
 # cost: heavy
@@ -54,41 +54,19 @@ files=$(find "$WORK/alpha/attachments" -type f | wc -l)
 say "passphrases"
 printf 'short\n' >"$WORK/short"
 refused "fewer than 12" trac alpha backup "$SAVED" --keys --passphrase-file "$WORK/short"
-refused "needs --keys" trac alpha backup "$SAVED" --passphrase-file "$WORDS"
-refused "without a terminal" trac alpha backup "$SAVED" --keys </dev/null
 [ ! -e "$SAVED" ] || fail "a refused backup leaves something behind"
-
-say "a terminal asks twice, and shows nothing"
-# runs a command in a terminal; its output goes to $WORK/typed
-mkfifo "$WORK/hands"
-exec {hands}<>"$WORK/hands"
-script -qefc "'$BIN/trac' --home '$WORK/alpha' backup '$WORK/asked' --keys" "$WORK/typed" \
-	<"$WORK/hands" >/dev/null &
-asking=$!
-PIDS+=("$asking")
-wait_for 20 "it asks" grep -q "new passphrase" "$WORK/typed"
-cat "$WORDS" >&"$hands"
-wait_for 20 "it asks again" grep -q "repeat the passphrase:" "$WORK/typed"
-cat "$WORDS" >&"$hands"
-wait "$asking" || fail "$(cat "$WORK/typed")"
-! grep -q "four words" "$WORK/typed" || fail "the passphrase is shown"
-exec {hands}>&-
 
 say "all of it is in a backup, an attachment once for all days"
 told "attachments: $files, " trac alpha backup "$SAVED" --keep 9 "${sealed[@]}"
-grep -q "never include the secret keys that link beneficiaries" "$WORK/out" || fail "$(cat "$WORK/out")"
 first=$(cd "$SAVED" && printf '%s' *)
 told "attachments: $files, " trac alpha backup "$SAVED" --keep 9 "${sealed[@]}"
 [ "$(stat -c %h "$SAVED/$first/attachments/$hash")" = 2 ] || fail "the attachment was copied again"
 if grep -rqs "$(cat "$WORK/alpha/keys/sign.key")" "$SAVED"; then fail "a key is readable"; fi
 
-say "the sealed keys go along from day to day, and one without them replaces none"
-told "come from an earlier backup" trac alpha backup "$SAVED" --keep 1
-[ "$(cd "$SAVED" && echo * | wc -w)" = 1 ] || fail "there are $(ls "$SAVED")"
-mv "$SAVED/"20* "$SAVED/2020-01-01"
-trac alpha backup "$SAVED/2020-01-02" >/dev/null
-told "2020-01-01 was not removed: the old backup contains the keys" trac alpha backup "$SAVED" --keep 1
-grep -q "does not contain the keys" "$WORK/out" || fail "$(cat "$WORK/out")"
+say "until the code is confirmed, a backup without the passphrase replaces none that has it"
+rm -r "${SAVED:?}/$first"-* "$WORK/alpha/recovery-confirmed"
+mv "$SAVED/$first" "$SAVED/2020-01-01"
+told "2020-01-01 was not removed: the recovery code" trac alpha backup "$SAVED" --keep 1 --keys
 told "removed: $SAVED/2020-01-01" trac alpha backup "$SAVED" --keep 1 "${sealed[@]}"
 [ "$(cd "$SAVED" && echo * | wc -w)" = 1 ] || fail "there are $(ls "$SAVED")"
 last=$SAVED/$(cd "$SAVED" && echo *)
@@ -96,9 +74,9 @@ last=$SAVED/$(cd "$SAVED" && echo *)
 say "a rehearsal says what would be there, and changes nothing"
 sums "$SAVED" >"$WORK/was"
 told "attachments: $files, " trac alpha restore --check "$SAVED" --passphrase-file "$WORDS"
-grep -q "encrypted keys of the node: 3" "$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "encrypted keys of the node: 4" "$WORK/out" || fail "$(cat "$WORK/out")"
 grep -q "waiting for review: $waiting" "$WORK/out" || fail "$(cat "$WORK/out")"
-told "encrypted keys: not verified" trac elsewhere restore --check "$SAVED" </dev/null
+refused "without a terminal" trac elsewhere restore --check "$SAVED" </dev/null
 [ ! -e "$WORK/elsewhere" ] || fail "a rehearsal made a home"
 refused "passphrase is wrong" trac alpha restore --check "$SAVED" --passphrase-file "$WORK/other-words"
 refused "does not contain a backup" trac alpha restore --check "$WORK/alpha/keys"
@@ -106,14 +84,14 @@ sums "$SAVED" | cmp - "$WORK/was" || fail "a rehearsal changed the backup"
 
 say "a damaged attachment is found, and mended by the next backup"
 cp -a "$last" "$WORK/rotten"
-printf x | dd of="$WORK/rotten/attachments/$hash" conv=notrunc status=none
+truncate -s -1 "$WORK/rotten/attachments/$hash"
 refused "is damaged" trac alpha restore --check "$WORK/rotten"
 told "attachments: $files, " trac alpha backup "$WORK/rotten"
-cmp "$WORK/wipe.pdf" "$WORK/rotten/attachments/$hash" || fail "it is still damaged"
+exits 0 trac alpha restore --check "$WORK/rotten"
 
 say "a disk that is too small for them still gets the store, and it is said"
 mkdir "$WORK/tight"
-size=$(cat "$WORK/alpha"/{store/data.mdb,bench/private.db{,}} | wc -c) # and its journal
+size=$(stat -c %s "$last/backup.sealed")
 if mount -t tmpfs -o size=$((size / 1024 + 100))k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
 	refused "everything was saved except the attachments: .* No space left" trac alpha backup "$WORK/tight/saved"
@@ -142,7 +120,7 @@ stop alpha
 say "the sealed keys alone are enough: the rest comes back from the others"
 mkdir "$WORK/only-keys"
 cp "$last/keys.sealed" "$WORK/only-keys"
-for given in "$last/keys.sealed" "$WORK/only-keys"; do
+for given in "$last"/{backup,keys}.sealed "$WORK/only-keys"; do
 	rm -r "$WORK/alpha"
 	told "To start the node, run: TRAC_HOME=" trac alpha restore --keys "$given" \
 		--passphrase-file "$WORDS"
@@ -155,14 +133,6 @@ wait_for 30 "its log comes back" trac alpha show 5CG8301XYZ
 wait_for 30 "it publishes again" field_is alpha quarantine false
 stop alpha
 
-say "a backup with only the logs is one, too"
-rm -r "$last/manifest" "$last/attachments" "$last/private.db" "$last/home.tar.gz" \
-	"$last/keys.sealed"
-rm -r "$WORK/alpha"
-told "no keys are in this backup" trac alpha restore --check "$SAVED"
-told "beneficiaries were not restored. If you" trac alpha restore --from "$SAVED" --keys "$WORK/lost/keys"
-start alpha
-stop alpha
 stop authority
 rm -r "$WORK/lost"
 check_all

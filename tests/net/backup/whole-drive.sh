@@ -54,7 +54,6 @@ for given in "--keys $DRIVE" "--from $DRIVE/" "--from $DRIVE/tracd-lac"; do
 done
 start new
 says "new battery" trac new note 5CG8123ABD
-! prints 'no sealed copy' trac new status || fail "the keys were just read from a sealed copy"
 stop new
 
 say "a single backup that is named is restored, with a warning"
@@ -67,6 +66,6 @@ say "the backups of two nodes are never mixed"
 find $DRIVE -maxdepth 1 -type f -delete
 trac authority backup -q $DRIVE
 refused 64 'several nodes' trac other restore --from $DRIVE
-assert_json '.member == "etang"' trac other restore --json --check $DRIVE/tracd-lac
-assert_json '.member == "authority"' trac other restore --json --check $DRIVE/tracd-authority
+assert_json '.member == "etang"' trac lac restore --json --check $DRIVE/tracd-lac
+assert_json '.member == "authority"' trac authority restore --json --check $DRIVE/tracd-authority
 umount $DRIVE

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# An installed node belongs to its own user. Members of its group can make
-# backups, without the keys. Files written by root in the home never lock the
+# An installed node belongs to its own user. Members of its group can
+# read neither its keys nor its recovery code. Files written by root in the home never lock the
 # daemon out.
 # area: backup
 # cost: light
@@ -65,10 +65,11 @@ say "the service backs up each day"
 as "$SERVICE" "$BIN/trac" --home "$HOME_OF" backup "$HOME_OF.fence/saved" --keep 2 >/dev/null
 [ "$(stat -c %a "$HOME_OF/last-backup")" = 640 ] || fail "the last backup is not noted for the group"
 
-say "one of the group makes a backup to his own folder, exports logs and checks"
-as "$PERSON" "$BIN/trac" --home "$HOME_OF" backup "$WORK/person/saved" >"$WORK/out" 2>&1 ||
-	fail "$(cat "$WORK/out")"
-[ "$(stat -c %u "$WORK/person/saved/data.mdb")" = "$PERSON" ] || fail "it is not his"
+say "one of the group exports logs and checks, but makes no backup"
+for argument in "$WORK/person/saved" --show-code --new-code; do
+	refused 77 'Repeat the command with sudo' as "$PERSON" "$BIN/trac" --home "$HOME_OF" backup \
+		"$argument"
+done
 as "$PERSON" "$BIN/trac" --home "$HOME_OF" log export "$WORK/person/logs" >"$WORK/out" 2>&1 ||
 	fail "$(cat "$WORK/out")"
 as "$PERSON" "$BIN/trac" --home "$HOME_OF" store check --quiet || fail "it cannot be checked"
@@ -81,10 +82,10 @@ no_strangers "the backup of a person"
 
 say "root backs up, checks and repairs"
 trac authority backup "$WORK/root" >"$WORK/out" || fail "$(cat "$WORK/out")"
-[ "$(stat -c %u "$WORK/root/data.mdb")" = 0 ] || fail "the backup of root is not his"
+[ "$(stat -c %u "$WORK/root/backup.sealed")" = 0 ] || fail "the backup of root is not his"
 [ "$(stat -c %u "$HOME_OF/last-backup")" = "$SERVICE" ] || fail "the last backup is not noted"
 trac authority backup "$WORK/person/of-root" >/dev/null
-[ "$(stat -c %u "$WORK/person/of-root/data.mdb")" = "$PERSON" ] || fail "he cannot remove it"
+[ "$(stat -c %u "$WORK/person/of-root/backup.sealed")" = "$PERSON" ] || fail "he cannot remove it"
 end_service
 rm "$HOME_OF/store/lock.mdb" "$HOME_OF/store/writer.lock"
 trac authority backup "$WORK/root" >/dev/null

@@ -38,3 +38,16 @@ recover() {
 	wait_for 30 "the log is back" field_is alpha own_size "$1"
 	wait_for 30 "the quarantine has ended" field_is alpha quarantine false
 }
+
+# flip FILE OFFSET: changes one bit
+flip() {
+	local byte
+	byte=$(od -An -tu1 -j "$2" -N1 "$1")
+	printf '%b' "\\0$(printf %o $((byte ^ 1)))" | dd of="$1" bs=1 seek="$2" conv=notrunc status=none
+}
+
+# unpack BACKUP NODE: restores a backup with the keys of that node into a new home, $WORK/unpacked
+unpack() {
+	rm -rf "$WORK/unpacked"
+	trac unpacked restore --quiet --from "$1" --keys "$WORK/$2/keys"
+}

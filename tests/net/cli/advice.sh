@@ -20,8 +20,9 @@ say "a node without a backup gets one alert"
 exits 0 trac alpha init standalone --name Alpha --commune 31555
 start alpha
 alerts() { [ "$(trac alpha status | grep -c '^!')" = "$1" ]; }
+confirm_code alpha
 wait_for 30 "one alert" alerts 1
-says 'backup --keys DIR' trac alpha status
+says 'backup DIR' trac alpha status
 
 say "doctor does not call logs without cosignatures ok"
 make_authority

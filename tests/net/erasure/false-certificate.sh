@@ -12,15 +12,17 @@ cd "$(dirname "$0")/../../.."
 network lac
 record() { trac lac record "$@" --json | jq -r '.events[-1].reference'; }
 certify() { settle && trac "$1" certificate --donor $DONOR --year 2026 -o "$WORK/$1.pdf" >/dev/null; }
-alerts() { trac "$1" status 2>&1 | tr -s ' \n' ' ' | grep -o 'the certificate for.*contradict' || true; }
+alerts() {
+	trac "$1" status 2>&1 | tr -s ' \n' ' ' | grep -o 'the certificate for.*contradict' || true
+}
 is_alerted() { [[ $(alerts "$1") == *"$DONOR counts $2 as erased"* ]]; }
 is_quiet() { [ -z "$(alerts "$1")" ]; }
 contradicted() { assert_json ".contradicted == $2" trac "$1" verify "$WORK/$1.pdf" --json; }
 
 declare -A wipe_of
 for laptop in 5CG1000AA1 5CG1000BB2 5CG1000CC3 5CG1000DD4 BERNADETTE77; do
-	trac lac record received serial=$laptop maker=HP type=laptop donor=$DONOR donor_type=company \
-		date=2026-03-02 >/dev/null
+	trac lac record received serial=$laptop maker=HP type=laptop donor=$DONOR \
+		donor_type=company date=2026-03-02 >/dev/null
 	wipe_of[$laptop]=$(record wiped $laptop date=2026-03-03)
 done
 record disk_received WD1000E005 medium.type=hdd donor=$DONOR donor_type=company date=2026-03-02

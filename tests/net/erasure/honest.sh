@@ -111,7 +111,8 @@ record received CZJ7000AA1 maker=HP type=server donor=$DONOR donor_type=company 
 mapfile -t disks < <(seq -f 'medium=ZC7000%03g:hdd' 100)
 record described CZJ7000AA1 "${disks[@]}" date=2026-03-02
 wipe_all() {
-	seq -f '{"action": "wiped", "serial": "CZJ7000AA1", "medium.serial": "ZC7000%03g"}' "$@" | record -
+	seq -f '{"action": "wiped", "serial": "CZJ7000AA1", "medium.serial": "ZC7000%03g"}' "$@" |
+		record -
 }
 wipe_all 99
 data_is lac CZJ7000AA1 to_erase

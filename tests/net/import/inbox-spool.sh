@@ -117,7 +117,9 @@ collect 3700
 if is_stored Sissoko; then fail "the customer's name is stored"; fi
 mkdir "$WORK/backups"
 exits 0 trac shop backup "$WORK/backups/one"
-grep -rqa Kowalczyk "$WORK/backups" || fail "the report is not in the backup"
+exits 0 trac copy restore --from "$WORK/backups/one" --keys "$WORK/shop/keys"
+grep -rqa Kowalczyk "$WORK/copy" || fail "the report is not in the backup"
+rm -r "$WORK/copy"
 for name in Kowalczyk Guichaoua; do
 	exits 0 trac shop erase --name $name --yes
 	if is_stored $name; then fail "$name is still stored"; fi

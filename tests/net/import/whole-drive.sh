@@ -34,14 +34,11 @@ exits 0 trac shop sync "$WORK/usb"
 for i in 1 2; do arrives 5CG000000$i laptop; done
 laptop_log usb/nwipe.log 5CG0000001 good
 laptop_log usb/attachments/nwipe.log 5CG0000002 good
-assert_json '.waiting == 0 and .passed_over > 10' \
+assert_json '.waiting == 0 and .passed_over >= 8' \
 	trac shop import --date 2026-03-02 "$WORK/usb" --json
 for i in 1 2; do is_erased 5CG000000$i; done
 wait_for 20 "the other workshop's event" shows shop 5CG0000009
 assert_json 'all(.devices[].events[]; .author == "other")' trac shop show 5CG0000009 --json
-
-say "the reports of a backup can still be imported on purpose"
-assert_json '.recorded > 0' trac shop import --date 2026-03-02 "$WORK/usb/other/attachments" --json
 
 say "a disk in two different machines remains a question"
 inventory moved/a/lshw.json 5CG0000005 S5CG0000005

@@ -162,7 +162,7 @@ if grep -q ccas-muret "$WORK/person" <(trac alpha household "$given"); then fail
 
 say "backups that have the list go when they are old"
 for _ in 1 2; do trac alpha backup "$WORK/saved" --keep 1 >/dev/null; done
-[ "$(find "$WORK/saved" -name private.db | wc -l)" = 1 ] || fail "$(find "$WORK/saved")"
+[ "$(find "$WORK/saved" -name backup.sealed | wc -l)" = 1 ] || fail "$(find "$WORK/saved")"
 
 say "a lost list takes nothing back, nor does who is forgotten"
 trac alpha household "$given" --forget >/dev/null

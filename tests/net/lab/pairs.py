@@ -75,7 +75,7 @@ def follow_advice():
         if says('trac reload'):
             run(node, 'reload')
             check_restart(node)
-        if says('back up (the )?keys/? now|trac backup --keys'):
+        if says('back up (the )?keys/? now|make a backup now'):
             back_up(node)
         if says('trac sync --sign'):
             run(node, 'sync', '--sign', '--yes', DRIVE)

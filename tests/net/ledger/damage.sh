@@ -59,11 +59,11 @@ grep "failed verification" "$WORK/authority/tracd.log" && fail "alpha sent what 
 
 say "repaired: one entry is named, all others are everywhere"
 stop alpha
-trac alpha store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
-grep -q "alpha/69 is damaged and was never published" "$WORK/out" || fail "$(cat "$WORK/out")"
+trac alpha store repair --yes --backup none >"$WORK/out" || fail "$(cat "$WORK/out")"
+grep -q "alpha/69 is damaged, and no peer" "$WORK/out" || fail "$(cat "$WORK/out")"
 start alpha
-wait_for 40 "what was whole is published" field_is alpha published_size 84
-wait_for 30 "the authority holds it" field_is authority entries 84
+wait_for 40 "what was whole is published" field_is alpha published_size 85
+wait_for 30 "the authority holds it" field_is authority entries 85
 for serial in ALPHA00030 ALPHA00060 TAILA00009 TAILA00011 LATER00005; do
 	wait_for 20 "$serial at alpha" found alpha "$serial"
 	wait_for 20 "$serial at beta" found beta "$serial"
@@ -72,16 +72,16 @@ done
 say "who asks a damaged store is served by another"
 stop beta
 flip beta ALPHA00040
-trac beta store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
+trac beta store repair --yes --backup none >"$WORK/out" || fail "$(cat "$WORK/out")"
 flip authority ALPHA00040
 start beta
 wait_for 30 "the operator of the authority is told" alerts authority "alpha/39 is damaged"
 grep "failed verification" "$WORK/beta/tracd.log" && fail "the authority sent what is damaged"
 stop authority
-trac authority store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
+trac authority store repair --yes --backup none >"$WORK/out" || fail "$(cat "$WORK/out")"
 start authority
-wait_for 40 "the authority has it again" field_is authority entries 84
-wait_for 40 "so has beta" field_is beta entries 84
+wait_for 40 "the authority has it again" field_is authority entries 85
+wait_for 40 "so has beta" field_is beta entries 85
 stop alpha
 stop beta
 stop authority

@@ -91,31 +91,28 @@ trac alpha backup "$WORK/saved" >"$WORK/out" || fail "$(cat "$WORK/out")"
 wait "$import" || fail "the import failed"
 held=$(sed -n 's/.* \([0-9]*\) of them from this node.*/\1/p' <(tr -d ',' <"$WORK/out"))
 [ "$held" -gt 600 ] || fail "the backup holds $held"
-[ ! -e "$WORK/saved/keys" ] || fail "keys are in the backup"
 cp -a "$WORK/saved" "$WORK/early"
 trac alpha backup "$WORK/saved" >/dev/null
-[ ! -e "$WORK/saved/lock.mdb" ] || fail "a lock is in the backup"
 
 say "what is larger or of another node is not replaced"
 refused "of another node, alpha" trac beta backup "$WORK/saved"
 refused "is inside the database directory of a node" trac beta backup "$WORK/alpha/store"
 refused "is inside the database directory of a node" trac alpha backup "$WORK/alpha/store"
-refused "is the data directory of this node" trac alpha backup "$WORK/alpha"
-printf 'cut off' >"$WORK/saved/data.mdb.new"
+refused "is the data directory of a node" trac alpha backup "$WORK/alpha"
+printf 'cut off' >"$WORK/saved/backup.sealed.new"
 trac alpha backup "$WORK/saved" >/dev/null
-[ ! -e "$WORK/saved/data.mdb.new" ] || fail "what a crash left is there for ever"
+[ ! -e "$WORK/saved/backup.sealed.new" ] || fail "what a crash left is there for ever"
 wait_for 60 "the authority holds the import" field_is authority entries 30905
 stop alpha
 cp -a "$WORK/alpha/keys" "$WORK/keys"
+write_code alpha
 mv "$WORK/alpha" "$WORK/gone"
 
 say "restored elsewhere"
-refused "contains no keys" trac alpha restore --from "$WORK/early"
-refused "never signed with" trac alpha restore --from "$WORK/early" --keys "$WORK/beta/keys"
+refused "recovery code" trac alpha restore --from "$WORK/early" </dev/null
+refused "never signed with" trac alpha restore --from "$WORK/early" --keys "$WORK/beta/keys" \
+	--passphrase-file "$WORK/alpha.code"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
-cp -a "$WORK/early" "$WORK/bad"
-flip "$WORK/bad/data.mdb" ALPHA00200
-refused "failed verification" trac alpha restore --from "$WORK/bad" --keys "$WORK/keys"
 trac alpha restore --from "$WORK/early" --keys "$WORK/keys" >"$WORK/out" ||
 	fail "$(cat "$WORK/out")"
 refused "never overwritten" trac alpha restore --from "$WORK/early" --keys "$WORK/keys"

@@ -24,6 +24,7 @@ for i in 1 2 3; do
 		date=2025-03-05T10:00:00Z commune=31555
 done
 stop authority
+rm "$WORK/authority/last-backup"
 cp "$DATA" "$WORK/good"
 
 say "an entry rots"

@@ -60,35 +60,26 @@ wait_for 30 "alpha knows that it is admitted" field_is alpha admitted true
 wait_for 30 "alpha is linked" field_is alpha links 1
 doctor alpha 1 'ok  member' 'ok  links' '!!  backup  *no backup was made yet'
 
-say "from the first day the keys must lie on another disk, too"
+say "from the first day the code must be confirmed, and a backup must lie on another disk"
 ELSEWHERE=/mnt/usb
 mount -t tmpfs none /mnt
 mkdir "$ELSEWHERE"
-echo four words for a test >"$WORK/words"
-seal() { trac alpha backup --quiet --keys --passphrase-file "$WORK/words" "$1"; }
-asks_for_keys() {
-	doctor alpha 1 '!!  keys  *no sealed copy of the keys' ' *-> .* backup --keys DIR'
-	grep -q '^! .* backup --keys DIR' <(trac alpha status) || fail "$(trac alpha status)"
-}
-asks_for_keys
-seal "$WORK/saved"
-asks_for_keys
-# as released versions noted them wherever they lay
-echo "$(date -u +%FT%TZ) $WORK/saved" >"$WORK/alpha/last-keys"
-asks_for_keys
+doctor alpha 1 '!!  keys  *nobody has confirmed' ' *-> .* backup --confirm-code'
+confirm_code alpha
 memory=$(mktemp -d /dev/shm/trac-XXXXXX)
-seal "$memory"
+for place in "$WORK/saved" "$memory"; do
+	trac alpha backup --quiet "$place"
+	doctor alpha 1 'ok  keys' '!!  copy  *no backup was made on another disk'
+done
 rm -r "$memory"
-asks_for_keys
-seal "$ELSEWHERE/alpha"
-doctor alpha 0 "ok  keys  *an encrypted copy of the keys is in $ELSEWHERE/alpha" "ok  copy  *days .*$ELSEWHERE/alpha"
+trac alpha backup --quiet "$ELSEWHERE/alpha"
+doctor alpha 0 "ok  copy  *days .*$ELSEWHERE/alpha"
 grep -q 'Nothing needs you' <(trac alpha status) || fail "$(trac alpha status)"
 
-say "restic has taken the backups elsewhere, with the keys in them"
-rm "$WORK/alpha"/last-{copy,keys}
+say "restic has taken the backups elsewhere"
+rm "$WORK/alpha/last-copy"
 trac alpha backup --copied 'restic on the NAS'
-doctor alpha 0 'ok  keys  *an encrypted copy .* restic on the NAS' \
-	'ok  copy  *days .*restic on the NAS'
+doctor alpha 0 'ok  copy  *days .*restic on the NAS'
 
 say "the first init asks for that disk, and what it writes there brings the node back"
 mkfifo "$WORK/hands"
@@ -104,13 +95,11 @@ answer() {
 }
 answer 'Enter: later' "$WORK"
 answer 'is on the same disk as this node' "$ELSEWHERE"
-answer 'new passphrase' "$(cat "$WORK/words")"
-answer 'repeat the passphrase:' "$(cat "$WORK/words")"
 wait "$asking" || fail "$(cat "$WORK/typed")"
 exec {hands}>&-
-grep -q "^The encrypted keys are in $ELSEWHERE/tracd-beta\. " "$WORK/typed" || fail "$(cat "$WORK/typed")"
+grep -oE '([0-9A-Z]{4}-){6}[0-9A-Z]{4}' "$WORK/typed" >"$WORK/words"
 start beta
-doctor beta 77 "ok  keys  *an encrypted copy of the keys is in $ELSEWHERE/tracd-beta"
+doctor beta 77 "ok  copy .*$ELSEWHERE/tracd-beta"
 stop beta
 mv "$WORK/beta" "$WORK/lost"
 trac beta restore --keys "$ELSEWHERE/tracd-beta" --passphrase-file "$WORK/words" >/dev/null

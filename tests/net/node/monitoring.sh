@@ -32,7 +32,7 @@ for path in /health /ready /metrics; do [ "$(status_of $path)" = 200 ] || fail "
 for path in / /verify /style.css /logs/alpha/checkpoint /metrics/../logs/alpha/checkpoint; do
 	[ "$(status_of $path)" = 404 ] || fail "$path is served"
 done
-rm "$WORK"/alpha/last-keys
+rm "$WORK"/alpha/recovery-confirmed
 trac alpha reload >/dev/null
 status_of /metrics >/dev/null
 grep -qx 'tracd_alerts 1' "$WORK/body" || fail "$(grep ^tracd_alerts "$WORK/body")"

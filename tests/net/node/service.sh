@@ -102,7 +102,7 @@ expect 0 '' as alice "$BIN/trac" attach "$WORK/bench/a.txt"
 expect 0 '5CG7XK2001' as alice "$BIN/trac" show 5CG7XK2001
 mkdir -m 777 "$WORK/out.d"
 expect 0 "$NETWORK/members" as alice "$BIN/trac" log export "$WORK/out.d/logs"
-expect 0 'verified' as alice "$BIN/trac" backup "$WORK/out.d/copy"
+expect 77 'with sudo' as alice "$BIN/trac" backup "$WORK/out.d/copy"
 printf '%s\n' 5CG7XK2001 stocked shop '' quit | as bob "$BIN/trac" scan >"$WORK/out" 2>&1 ||
 	fail "scan: $(cat "$WORK/out")"
 

@@ -84,7 +84,7 @@ exits 0 trac donor verify "$WORK/member.pdf" --authority "$VKEY"
 
 # the backups from before are this node's, and are replaced
 trac lac backup -q "$WORK/backups" --keep 1
-[ "$(find "$WORK/backups" -name data.mdb | wc -l)" = 1 ] || fail "the standalone backup stays"
+[ "$(find "$WORK/backups" -name backup.sealed | wc -l)" = 1 ] || fail "the standalone backup stays"
 trac lac backup -q "$WORK/usb"
 
 refused 77 'never overwritten' trac lac init standalone --name lac --commune 31555

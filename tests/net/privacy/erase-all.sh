@@ -109,9 +109,11 @@ for node in alpha beta; do
 	trac "$node" doctor >"$WORK/out" 2>&1 || true
 	if grep "older backup" "$WORK/out"; then fail "they are still there"; fi
 done
-if grep -rqsia "$NAME" "$WORK"/{saved,plain}; then fail "a backup has the name"; fi
-[ -s "$WORK/plain/data.mdb" ] || fail "the newest backup is gone"
-[ "$(ls "$WORK/saved")" ] || fail "the newest backup is gone"
+for pair in alpha:saved beta:plain; do
+	exits 0 trac copy restore --from "$WORK/${pair#*:}" --keys "$WORK/${pair%:*}/keys"
+	if grep -rqsia "$NAME" "$WORK/copy"; then fail "a backup has the name"; fi
+	rm -r "$WORK/copy"
+done
 
 say "what only a name ties to a device cannot go before the serial does so"
 tag=(asset_tag="Poste-$NAME" scope=21590350100017)

@@ -35,8 +35,9 @@ start_shop
 say "a backup and a stopped node have a single file"
 add Guivarch
 exits 0 trac shop backup "$WORK/saved"
-is_single_file "$WORK/saved/private.db"
-grep -qa Guivarch "$WORK/saved/private.db" || fail "the backup lacks the name"
+exits 0 trac copy restore --from "$WORK/saved" --keys "$WORK/shop/keys"
+is_single_file "$WORK/copy/bench/private.db"
+grep -qa Guivarch "$WORK/copy/bench/private.db" || fail "the backup lacks the name"
 stop shop
 is_single_file "$db"
 
@@ -108,7 +109,8 @@ if read_only true 2>/dev/null; then
 	add Floch
 	says Floch read_only "$BIN/trac" --home "$WORK/shop" people
 	exits 0 read_only "$BIN/trac" --home "$WORK/shop" backup "$WORK/from-sandbox"
-	grep -qa Floch "$WORK/from-sandbox/private.db" || fail "the backup lacks the name"
+	exits 0 trac second restore --from "$WORK/from-sandbox" --keys "$WORK/shop/keys"
+	grep -qa Floch "$WORK/second/bench/private.db" || fail "the backup lacks the name"
 	crash
 	says Floch read_only "$BIN/trac" --home "$WORK/shop" people
 	start shop

@@ -18,15 +18,15 @@ say "a new hub holds nothing, says how to get its dashboard, and logs one alert 
 make_authority
 next_port
 make_node hub region --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
-rm "$WORK/region"/last-{backup,copy,keys}
+rm "$WORK/region"/last-{backup,copy}
 start region
 says 'holds no events yet' trac region status
 says 'holds no events yet' trac region log
 assert_json '. == {logs: [], events: [], more: false}' trac region log --json
 says 'config set http 127.0.0.1:7480' trac region status
-assert_json '.dashboard == null and (.alerts | map(select(test("backup|sealed"))) | length) == 3' \
+assert_json '.dashboard == null and (.alerts | map(select(test("backup"))) | length) == 2' \
 	trac region status --json
-grep -o 'is up\|no backup\|no sealed copy' "$WORK/region/tracd.log" >"$WORK/lines"
+grep -o 'is up\|no backup' "$WORK/region/tracd.log" >"$WORK/lines"
 [ "$(paste -sd, "$WORK/lines")" = 'is up,no backup' ] || fail "$(cat "$WORK/region/tracd.log")"
 exits 0 trac region config set http 127.0.0.1:0
 stop region

@@ -17,13 +17,14 @@ refused 64 "does not identify its node" trac bare restore --keys "$WORK/backup/k
 	"${PASSPHRASE[@]}"
 exits 0 trac bare restore workshop --keys "$WORK/backup" --name alpha --commune 31555 \
 	--authority "$VKEY" --peer "$JOIN" "${PASSPHRASE[@]}"
-diff -r "$WORK"/{alpha,bare}/keys
+diff -r -x recovery.key "$WORK"/{alpha,bare}/keys
 
-say "a node that has lost the keys of beneficiaries does not replace such a file"
+say "a new backup with a passphrase does not replace such a file"
 rm -r "$WORK/alpha/private"
 start alpha
-refused 77 "If you have removed all these people with trac privacy forget" \
-	trac alpha backup "$WORK/backup" --keys "${PASSPHRASE[@]}"
+cp "$WORK/backup/keys.sealed" "$WORK/before"
+says 'was not removed' trac alpha backup "$WORK/backup" --keys "${PASSPHRASE[@]}"
+cmp "$WORK/backup/keys.sealed" "$WORK/before"
 
 for VERSION in $(stored_versions network); do
 	is_since 0.3.0-early || continue

@@ -2,7 +2,6 @@
 // tests/installed/app.mjs share them.
 import { check } from "../lib.mjs"
 
-export const PASSPHRASE = "quatre mots pour un été"
 
 // A shell script that mounts a removable drive at "$1", as a desktop does for the user "$2".
 export const PLUG = `mkdir -p "$1" /sys/class/block/disk/sdz1
@@ -34,10 +33,19 @@ export async function receiveFirstDevice(p, serial) {
 	await p.page.locator("#said").getByText(serial).waitFor()
 }
 
-export async function copyKeys(p, result, again = PASSPHRASE) {
-	await p.page.getByLabel("Phrase secrète").fill(PASSPHRASE)
-	await p.page.getByLabel("La même, une seconde fois").fill(again)
-	await run(p, "Copier les clés", result)
+// Reads the code from its sheet, and returns to the tab.
+export async function readCode(p) {
+	await button(p, "Afficher la fiche").click()
+	await p.sees("Fiche de secours")
+	await p.look("recovery-sheet")
+	const code = await p.page.locator("main code").innerText()
+	await p.page.getByRole("link", { name: "Continuer" }).click()
+	return code
+}
+
+export async function confirmCode(p, code, result) {
+	await p.page.getByLabel("Code de secours").fill(code)
+	await run(p, "Confirmer le code", result)
 }
 
 export async function readInvitation(p, text, result) {

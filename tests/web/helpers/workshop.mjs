@@ -21,8 +21,9 @@ export async function openWorkshop(name, settings = "") {
 	}
 	execFileSync(TRAC, ["--home", home, "init", "standalone", "--name", name, "--commune", "31555"], { env })
 	appendFileSync(join(home, "tracd.conf"), settings)
-	for (const saved of ["backup", "copy", "keys"]) // or else the home page asks for a backup
+	for (const saved of ["backup", "copy"]) // or else the home page asks for a backup
 		writeFileSync(join(home, `last-${saved}`), `${new Date().toISOString().slice(0, 19)}Z /media/stick\n`)
+	writeFileSync(join(home, "recovery-confirmed"), "")
 	await serve(join(dirname(TRAC), "tracd"), [], /is up/)
 	const { address } = JSON.parse(await serve(TRAC, ["web", "--no-browser", "--json"], /"address"/))
 	return { address, folder, serve, close }

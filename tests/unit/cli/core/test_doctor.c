@@ -54,7 +54,6 @@ static int make_well(void **state)
 		.disk_free = UINT64_C(100) << 30, .disk_size = UINT64_C(200) << 30,
 		.made_ms = NOW_MS - 100 * DAY_MS,
 		.backup = { .at_ms = NOW_MS - DAY_MS, .folder = "/mnt" },
-		.keys = { .at_ms = NOW_MS - 9 * DAY_MS, .folder = "/usb" },
 		.copy = { .at_ms = NOW_MS - 9 * DAY_MS, .folder = "/usb" },
 	};
 	return 0;
@@ -226,12 +225,12 @@ static void test_backups_with_an_erased_name(void **state)
 	     "with a new one, run: trac backup /usb");
 }
 
-/* Without its keys, or on the disk that is lost, a backup brings no node back. */
+/* Without its code, or on the disk that is lost, a backup brings no node back. */
 static void test_what_a_backup_needs(void **state)
 {
 	(void)state;
 	facts.has_unit = facts.enabled = facts.has_timer = true;
-	only("keys", FAULT_NONE, "/usb", "");
+	only("keys", FAULT_NONE, "confirmed", "");
 	only("copy", FAULT_NONE, "9", "");
 	facts.backup.at_ms = facts.copy.at_ms = 0;
 	only("backup", FAULT_NONE, "due tonight", "");
@@ -241,8 +240,8 @@ static void test_what_a_backup_needs(void **state)
 	raise_alert(TOPIC_BACKUP, "no backup was made yet");
 	only("backup", FAULT_ABSENT, "no backup", "sudo journalctl -u tracd-backup");
 	status.n_alert = 0;
-	raise_alert(TOPIC_SEALED, "no sealed copy");
-	only("keys", FAULT_ABSENT, "no sealed copy", "trac backup --keys DIR");
+	raise_alert(TOPIC_SEALED, "nobody has confirmed");
+	only("keys", FAULT_ABSENT, "nobody has confirmed", "trac backup --confirm-code");
 	status.n_alert = 0;
 	raise_alert(TOPIC_COPY, "all backups lie on the disk of the node");
 	only("copy", FAULT_ABSENT, "on the disk of the node", "trac backup DIR");

@@ -42,12 +42,20 @@ static int tear_down(void **state)
 	return check_tear_down(state);
 }
 
+/* Makes a new copy, which replaces the file if it covers that. */
 static int back_up(struct backup *b, struct fault *f)
 {
-	*b = (struct backup){ .authority = &authority, .own = &own };
+	struct buffer told = { .max = BACKUP_TOLD_MAX };
+	char new[4300];
+	*b = (struct backup){ .name = "backup", .authority = &authority, .own = &own };
+	snprintf(new, sizeof new, "%s.new", file);
 	store_close(it.s);
-	int rc = store_backup(b, it.dir, file, f);
+	int rc = store_backup(b, it.dir, new, f);
 	it.s = must_open(it.dir, STORE_WRITE);
+	if (rc == 0 && store_backup_describe(&own, file, &told, f) == 0)
+		rc = store_backup_covers(&own, (char *)told.data, file, new, f);
+	assert_int_equal(rc == 0 ? rename(new, file) : unlink(new), 0);
+	buffer_clear(&told);
 	return rc;
 }
 
@@ -143,7 +151,7 @@ static void a_full_disk_leaves_the_old_one(void **state)
 	small = (struct rlimit){ 64 << 10, was.rlim_max };
 	store_close(it.s);
 	assert_int_equal(setrlimit(RLIMIT_FSIZE, &small), 0);
-	struct backup b = { .authority = &authority, .own = &own };
+	struct backup b = { .name = "backup", .authority = &authority, .own = &own };
 	struct fault f;
 	int rc = store_backup(&b, it.dir, file, &f);
 	assert_int_equal(setrlimit(RLIMIT_FSIZE, &was), 0);
@@ -180,7 +188,7 @@ static void flip_in_backup(void)
 
 static void what_is_damaged_is_not_restored(void **state)
 {
-	struct backup b = { .authority = &authority, .own = &own };
+	struct backup b = { .name = "backup", .authority = &authority, .own = &own };
 	char place[4300], data[4400];
 	struct fault f = { 0 };
 	(void)state;

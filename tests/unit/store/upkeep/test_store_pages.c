@@ -109,10 +109,8 @@ static void back_up_and_restore(void)
 	assert_int_equal(mkdir(file, 0700), 0);
 	snprintf(file, sizeof file, "%s/saved/data.mdb", it.dir);
 	snprintf(folder, sizeof folder, "%s/restored", it.dir);
-	for (int i = 0; i < 2; i++) {
-		if (store_backup(&b, it.dir, file, &f))
-			fail_msg("%s", f.text);
-	}
+	if (store_backup(&b, it.dir, file, &f))
+		fail_msg("%s", f.text);
 	assert_int_equal(mkdir(folder, 0700), 0);
 	if (store_restore(&b, file, folder, &f))
 		fail_msg("%s", f.text);
@@ -228,6 +226,7 @@ static void a_store_with_a_lost_page_is_backed_up(void **state)
 	assert_true(b.compact);
 	uint64_t bytes = b.bytes;
 	lose_page();
+	unlink(file);
 	if (store_backup(&b, it.dir, file, &f))
 		fail_msg("%s", f.text);
 	assert_true(!b.compact && b.bytes > bytes);

@@ -183,7 +183,7 @@ static void an_unpublished_entry_is_named(void **state)
 	must_repair(&r, true);
 	assert_int_equal(r.lost, 1);
 	assert_int_equal(r.aside + r.fetched, 0);
-	snprintf(text, sizeof text, "fne.example/w0/%llu is damaged and was never published",
+	snprintf(text, sizeof text, "fne.example/w0/%llu is damaged, and no peer",
 		 (unsigned long long)bad);
 	assert_true(was_told(text));
 	snprintf(text, sizeof text, "aside/fne.example_w0-%llu-of-data-1.mdb",
@@ -192,8 +192,8 @@ static void an_unpublished_entry_is_named(void **state)
 	it.s = must_open(it.dir, STORE_WRITE);
 	all_is_good(it.s);
 	t = must_begin(it.s, false);
-	assert_int_equal(log_size(t, log), held - 1);
-	assert_true(is_entry(t, log, bad, recorded(log, bad + 1)));
+	assert_int_equal(log_size(t, log), held + r.suspended);
+	assert_true(is_entry(t, log, bad + 1, recorded(log, bad + 1)));
 	assert_int_equal(aside_find(t, "fne.example/w0"), 0);
 	txn_abort(t);
 }
