@@ -62,6 +62,7 @@ void query_write_merged(const struct hub_replies *r, unsigned wanted, const Trac
 	asked.n_hub = r->count;
 	asked.has_shortfall = r->count < wanted;
 	asked.shortfall = r->shortfall;
+	asked.has_is_refused = asked.is_refused = r->refusals > 0;
 	whole.asked = &asked;
 	reply_write(&whole, out);
 }

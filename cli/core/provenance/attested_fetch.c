@@ -55,7 +55,7 @@ out:
 static bool is_unanswered(const Trac__Reply *r)
 {
 	return !r
-	       || (r->asked && !r->asked->n_hub
+	       || (r->asked && !r->asked->n_hub && !r->asked->is_refused
 		   && r->asked->shortfall == TRAC__SHORTFALL__SHORTFALL_UNREACHABLE);
 }
 

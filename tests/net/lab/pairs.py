@@ -77,6 +77,8 @@ def follow_advice():
             check_restart(node)
         if says('back up (the )?keys/? now|make a backup now'):
             back_up(node)
+        if says('trac backup --confirm-code'):
+            node.confirm_code()
         if says('trac sync --sign'):
             run(node, 'sync', '--sign', '--yes', DRIVE)
         if says('name them first with trac guardian name'):
