@@ -23,6 +23,7 @@ import model  # noqa: E402
 import tools  # noqa: E402
 
 SIZE = '500 GB'  # Reports give this size for a fitted disk.
+NO_NUMBER = re.compile(r'disk=(original|fitted|other)(-\d+)?')
 KINDS = {'wiped': 'data_erased', 'disk_destroyed': 'medium_destroyed',
          'disk_removed': 'medium_removed', 'disk_changed': 'medium_removed'}
 
@@ -126,7 +127,7 @@ def offered_answers(story, step):
     """Returns the fields and the label of each edit that trac show offers, by its event."""
     shown = story.network.nodes[step.shop].command_text('show', story.real(step.thing))
     offers = {}
-    for reference, words, label in re.findall(r'trac edit (\w+/\d+) (medium\..*)# (.*)', shown):
+    for reference, words, label in re.findall(r'trac edit (\w+/\d+) (disk=.*)# (.*)', shown):
         offers.setdefault(reference, []).append((words.split(), label))
     return offers
 
@@ -134,7 +135,7 @@ def offered_answers(story, step):
 def without_number(offers, name):
     """Returns the offered answer that means this disk without a number, or None."""
     is_original = any(name in disks for _, disks in THINGS.values())
-    return next((words for words, label in offers[::-1] if 'medium.serial' not in words[0]
+    return next((words for words, label in offers[::-1] if NO_NUMBER.fullmatch(words[0])
                  and (not is_original or 'came with' in label)), None)
 
 
@@ -143,9 +144,9 @@ def answer_removal(story, node, step):
     name = removed_by(story.world().unanswered[step.thing])
     reference = story.unanswered.pop(step.thing)
     offers = offered_answers(story, step).get(reference, [])
-    number = 'medium.serial=' + story.real(name)  # The user reads it, if tracd does not list it.
+    number = story.real(name)  # The user reads it, if tracd does not list it.
     words = without_number(offers, name) if '?' in name else next(
-        (words for words, _ in offers if number in words), [number])
+        (words for words, _ in offers if f'disk={number}' in words), [f'medium.serial={number}'])
     if words:
         node.trac('edit', reference, *words)
 

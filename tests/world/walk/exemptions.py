@@ -70,8 +70,10 @@ def objection_to_lateness(target, others):
 # --- entrances ---
 
 def needs_application(step, recorded):
-    """Trays, replacements, edits and reports record several events."""
-    return len(recorded.indexes) > 1 or step.act in ('imported', 'delivery_closed', 'edited')
+    """Trays, replacements, edits and reports record several events. A found disk is recorded
+    with those that are known."""
+    return len(recorded.indexes) > 1 or step.act in ('imported', 'delivery_closed', 'edited',
+                                                     'disk_found')
 
 
 def can_state_none(step, entrance):
@@ -94,7 +96,7 @@ def can_scan(step, event):
 # The nodes exchange their events before work moves to another workshop.
 
 ORDERED = {'imported', 'wiped', 'reset', 'disk_destroyed', 'disk_removed', 'upgraded', 'returned',
-           'disk_changed', 'arrived', 'typed_as_gift', 'received', 'ready'}
+           'disk_changed', 'arrived', 'typed_arrival', 'received', 'ready'}
 
 
 def needs_another_day(step, earlier, is_mistyped):
@@ -113,7 +115,7 @@ def needs_another_day(step, earlier, is_mistyped):
     if step.act in ORDERED and earlier.answers.get('result') in ('failure', 'partial'):
         return True
     has_report = any('log' in one.answers for one in (step, earlier))
-    if has_report and (step.act == 'typed_as_gift' or is_mistyped and step.act != earlier.act):
+    if has_report and (step.act == 'typed_arrival' or is_mistyped and step.act != earlier.act):
         return True
     if step.act == 'sent' and earlier.answers.get('origin') == 'network':
         return True

@@ -176,6 +176,9 @@ def first_changed_month(world, step, steps):
     """A past month changes only through a correction, or a delivery error. If a hand-over is
     undone, a later delivery error cancels the one before it instead."""
     errors = [step]
+    if any(one.act == 'edited' and 'sensitivity' in one.answers for one in steps
+           if one is step or name_of(one) == step.answers.get('of')):
+        return ''
     if 'of' in step.answers:
         step = next(one for one in steps if name_of(one) == step.answers['of'])
         errors = [step] + [one for one in steps[steps.index(step):]

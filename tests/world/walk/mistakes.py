@@ -31,7 +31,7 @@ FALSE_STATEMENTS = {
 }
 WRONG_TEXTS = {'medium.serial': 'WD-WXOTHER', 'recipient': 'hub', 'person': 'Ali Bensaid',
                'donor': '55210055400013', 'department': '81'}
-ARRIVALS = ('received', 'arrived', 'typed_as_gift')
+ARRIVALS = ('received', 'arrived', 'typed_arrival')
 
 
 def event_form(node, index):

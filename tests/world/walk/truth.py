@@ -77,15 +77,17 @@ class Disk:
         self.is_flash = disk_type(name) in ('ssd', 'emmc')
         # It holds the files of a Cycle's donor, of 'user' or 'anyone', or its wipe has 'failed'.
         self.data = set()
-        self.wipes = []  # The strength of each successful wipe.
-        self.purged_at = None  # This workshop has purged it during the device's present stay.
+        self.needs_purge = disk_type(name) != 'hdd'  # for personal data
+        self.wipes = []  # The strength that it had reached after each successful wipe.
+        self.strength = None  # Its wipes add up, until it fails or is used again.
+        self.has_purge = False  # One of those was a purge, verified or not.
+        self.demands = set()  # It must still meet the level of these cycles.
         self.is_known = False  # An event has named it.
         self.is_numberless = '?' in name  # Its number cannot be read, or was not at its removal.
         self.companions = []  # The donor has given these disks in the same device.
         self.is_removed = self.is_with_donor = False
         self.shop = None  # This workshop has it on a shelf, under its own number.
         self.kept_at = None  # This workshop has it on a shelf, under the number of its device.
-        self.reported_on = None  # the day of its last imported report
         self.leaked_by = set()  # It has left these workshops with the data that it still holds.
 
     has_ended_alarm = False
@@ -94,26 +96,32 @@ class Disk:
         """The records show the other disk of its device, so nothing suggests that it exists."""
         return not self.is_known and any(one.is_known for one in self.companions)
 
-    def erase(self, result, strength):
-        self.is_known = True
-        if result == 'success':
-            self.data, self.leaked_by = set(), set()
-            self.wipes.append(strength)
-        else:
-            self.data.add('failed')
+    def fill(self, data):
+        self.demands = self.demands if self.data else set()
+        self.data.add(data)
+        self.strength, self.has_purge = None, False
 
-    def erase_in_device(self, step, result, strength):
-        """A verified wipe also verifies an earlier purge of the same stay."""
-        follows_purge = self.purged_at == step.shop and not self.data
-        self.erase(result, PURGE if follows_purge and strength == VERIFIED else strength)
-        if step.answers.get('technique') in PURGES:
-            self.purged_at = step.shop
-        elif not follows_purge:
-            self.purged_at = None
+    def erase(self, result, strength, technique=None):
+        """A verified wipe also verifies an earlier purge. Too weak a wipe leaves the data."""
+        self.is_known = True
+        if result != 'success':
+            self.data.add('failed')
+            self.strength, self.has_purge = None, False
+            return
+        if self.has_purge and strength == VERIFIED:
+            strength = PURGE
+        self.has_purge |= technique in PURGES
+        is_new = self.strength == DESTROY
+        self.strength = strength if is_new else max(strength, self.strength or CLEAR)
+        self.wipes.append(self.strength)
+        if all(self.strength >= self.required(one.sensitivity) for one in self.demands):
+            self.data, self.leaked_by = set(), set()
+        else:
+            self.data = self.data - {'failed'} or set(self.demands)
 
     def required(self, sensitivity):
         if sensitivity == 'personal_data':
-            return PURGE if self.is_flash else VERIFIED
+            return PURGE if self.needs_purge else VERIFIED
         return DESTROY if sensitivity in ('restricted', 'classified') else CLEAR
 
     def meets(self, sensitivity):
@@ -125,13 +133,14 @@ class HandOver:
         self.step, self.terms = step, terms
         self.is_declared, self.has_data = is_declared, has_data
         self.recipient = recipient_of(terms)
-        self.is_passed_on = self.follows_loan = self.is_cancelled = self.is_exchanged = False
+        self.is_passed_on = self.is_cancelled = self.is_exchanged = False
         self.wipes = {}  # The strength of the last wipe, for each disk that was erased.
 
     def may_be_fne(self, shop):
-        """A workshop does not know the households of the other one."""
-        return self.is_declared and self.terms.get('mode') != 'market_sale' and (
-            self.step.shop != shop or self.terms.get('public') in ('low_income', 'precarious'))
+        """A workshop knows neither the households nor the prices of the other one."""
+        return self.is_declared and (
+            self.step.shop != shop or self.terms.get('mode') != 'market_sale'
+            and self.terms.get('public') in ('low_income', 'precarious'))
 
     def is_solidarity_sale(self):
         return self.terms.get('mode') == 'solidarity_sale'
@@ -153,6 +162,7 @@ class Cycle:
         self.seen_early = []  # A report has shown these disks before their fitting was typed.
         self.hand_overs = []
         self.declaration = None  # The step of the declaration that holds.
+        self.weak_declaration = None  # It holds once a wipe that was too weak is made good.
         self.returned_with = None  # The declaration that held at the last return.
         self.counted = None  # The step of the first declaration that lasted.
         self.needs_declaration = True
@@ -175,10 +185,6 @@ class Cycle:
                                                        or one.step.act != 'replacement'):
                 yield one
             is_counted = (is_counted or is_of_kind(one)) and not one.is_exchanged
-
-    def left_at_level(self, disk):
-        return any(one.wipes.get(disk, -1) >= disk.required(self.sensitivity)
-                   for one in self.hand_overs)
 
 
 class Thing:
@@ -234,6 +240,16 @@ class Thing:
 
 class World:
     def __init__(self, steps):
+        """An edited sensitivity applies to its whole cycle, so the steps may be taken twice."""
+        steps, self.sensitivities = list(steps), {}
+        self.take(steps)
+        if any(step.act == 'edited' and 'sensitivity' in step.answers for step in steps):
+            self.sensitivities = {(thing.name, rank): cycle.sensitivity
+                                  for thing in self.things.values()
+                                  for rank, cycle in enumerate(thing.cycles)}
+            self.take(steps)
+
+    def take(self, steps):
         self.things = {name: Thing(name) for name in THINGS}
         self.disks = {disk: Disk(disk) for _, disks in THINGS.values() for disk in disks}
         for _, names in THINGS.values():
@@ -385,7 +401,7 @@ class World:
         if act in ('wiped', 'disk_destroyed') and step.answers.get(
                 'medium.serial') in self.kept_disks(thing, step.shop):
             return unless(self.is_plain(thing), why.MISTAKE_FIRST)
-        if act in ('received', 'arrived', 'returned', 'typed_as_gift'):
+        if act in ('received', 'arrived', 'returned', 'typed_arrival'):
             return self.objection_to_arrival(step, thing)
         if step.shop != thing.shop or thing.place == 'sent':
             return why.ABSENT
@@ -416,9 +432,8 @@ class World:
 
     def objection_to_arrival(self, step, thing):
         act, reason = step.act, step.answers.get('reason')
-        is_reception = thing.place == 'sent' and step.shop == thing.shop
-        if act == 'arrived' or (is_reception and act != 'returned'):
-            return unless(is_reception, why.UNTRUE)
+        if act == 'arrived' or is_reception(step, thing):
+            return unless(is_reception(step, thing), why.UNTRUE)
         if self.is_unconfirmed(thing) or (thing.is_mistyped() and act != 'returned'):
             return why.MISTAKE_FIRST
         if is_from_workshop(step):  # The sender has forgotten the shipment.
@@ -444,6 +459,9 @@ class World:
         disk, is_phone = said.get('medium.serial'), thing.name in PHONES
         if is_phone and (act in ('disk_removed', 'described') or said.get('component') == 'disk'):
             return why.ONE_STORAGE
+        if act == 'disk_found':
+            return unless(disk in thing.inside and self.disks[disk].is_overlooked()
+                          and self.is_plain(thing) and not thing.was_used(), why.UNTRUE)
         if act == 'reset':
             return unless(is_phone and thing.inside, why.UNTRUE)
         is_on_disk = (act in ON_DISKS or said.get('component') == 'disk'
@@ -528,6 +546,8 @@ class World:
             thing.cycle.seen_early += [self.disks[said['medium.serial']]] * (
                 step.act != 'disk_removed')
         self.end_alarms_of_overlooked(thing)
+        if thing.cycles and thing.cycle.weak_declaration and not self.holds_data(thing):
+            self.on_ready(thing.cycle.weak_declaration, thing)
 
     def end_alarms_of_overlooked(self, thing):
         """An alarm ends when all recorded disks are clean. A disk that is found afterwards, in a
@@ -543,9 +563,9 @@ class World:
         elif step.act == 'disk_received':
             self.unconfirmed += [('at', name)] * bool(disk.data)
             disk.shop = step.shop
-            disk.data.add('anyone')
+            disk.fill('anyone')
         elif step.act == 'wiped':
-            disk.erase(step.answers['result'], strength_of(step))
+            disk.erase(step.answers['result'], strength_of(step), step.answers.get('technique'))
         elif self.destroy(step, disk):
             disk.shop = None
 
@@ -556,6 +576,7 @@ class World:
         if not thing.inside:
             name = f'{thing.name}{len(self.disks)}?'
             thing.inside, self.disks[name] = {name}, Disk(name)
+            self.disks[name].data, self.disks[name].demands = {'user'}, {thing.cycle}
         return self.disks_in(thing)
 
     def add_gift(self, step, thing, donor):
@@ -564,16 +585,18 @@ class World:
             thing.cycle.end = thing.place
         else:
             stated.append(ANNOUNCED.get(thing.name, ''))
-        cycle = Cycle(step, donor, max(stated, key=SENSITIVITIES.index))
+        cycle = Cycle(step, donor, self.sensitivities.get(
+            (thing.name, len(thing.cycles)), max(stated, key=SENSITIVITIES.index)))
         thing.cycles.append(cycle)
         thing.owner, thing.is_lent = None, False
         for disk in self.disks_after_use(thing):
-            disk.data.add(cycle)
+            disk.fill(cycle)
+            disk.demands.add(cycle)
             cycle.disks[disk] = len(disk.wipes)
 
     def on_received(self, step, thing):
-        if thing.place == 'sent' and step.shop == thing.shop:
-            pass  # An arrival at the addressee is the reception, whatever origin was typed.
+        if is_reception(step, thing):
+            pass
         elif is_from_workshop(step):
             self.unconfirmed.append((thing.shop, thing.name))
             self.leave(step._replace(shop=thing.shop), thing, 'sent')
@@ -583,7 +606,7 @@ class World:
 
     on_arrived = on_received
 
-    def on_typed_as_gift(self, step, thing):
+    def on_typed_arrival(self, step, thing):
         self.on_received(step, thing)
         thing.read_at.add(step.shop)
 
@@ -608,9 +631,9 @@ class World:
         if reason == 'donated_back':
             thing.place = thing.lost_at if thing.place == 'lost' else thing.place
             self.add_gift(step, thing, None)
-        elif reason != 'delivery_error' or thing.cycle.hand_overs[-1].follows_loan:
+        else:
             for disk in self.disks_after_use(thing):
-                disk.data.add('anyone' if reason == 'found' else 'user')
+                disk.fill('anyone' if reason == 'found' else 'user')
         thing.come_to(step)
         thing.cycle.needs_declaration = True
         if reason != 'found':
@@ -628,21 +651,22 @@ class World:
     # disks
 
     def on_wiped(self, step, thing):
-        self.disks[step.answers['medium.serial']].erase_in_device(
-            step, step.answers['result'], strength_of(step))
+        self.disks[step.answers['medium.serial']].erase(
+            step.answers['result'], strength_of(step), step.answers.get('technique'))
 
     def on_reset(self, step, thing):
-        """A reset with only a date does not follow a report of that day, which stays the last."""
-        disk = self.disks[min(thing.inside)]
-        is_purge = step.answers.get('encrypted') == 'yes' and disk.reported_on != step.day
-        disk.erase(step.answers['result'], PURGE if is_purge else CLEAR)
+        is_purge = step.answers.get('encrypted') == 'yes'
+        self.disks[min(thing.inside)].erase(step.answers['result'], PURGE if is_purge else CLEAR)
+
+    def on_disk_found(self, step, _):
+        self.disks[step.answers['medium.serial']].is_known = True
 
     def on_imported(self, step, thing):
         for name, outcome in step.answers['log'].items():
-            self.disks[name].is_known, self.disks[name].reported_on = True, step.day
+            self.disks[name].is_known = True
             if outcome != 'skipped':
-                self.disks[name].erase_in_device(step, 'success' if outcome == 'good' else outcome,
-                                                 CLEAR if thing.name in PHONES else VERIFIED)
+                self.disks[name].erase('success' if outcome == 'good' else outcome,
+                                       CLEAR if thing.name in PHONES else VERIFIED)
 
     @staticmethod
     def destroy(step, disk):
@@ -708,18 +732,22 @@ class World:
     def on_tested(step, thing):
         if step.answers.get('failed'):
             thing.cycle.defects.add(step.answers['failed'])
-            thing.cycle.declaration = None
+            thing.cycle.declaration = thing.cycle.weak_declaration = None
 
     @staticmethod
     def on_sorted(step, thing):
         thing.cycle.defects |= {step.answers.get('defect')} - {None}
         if step.answers.get('decision') in ('parts', 'weee'):
-            thing.cycle.declaration = None
+            thing.cycle.declaration = thing.cycle.weak_declaration = None
 
     def on_ready(self, step, thing):
         """A declaration is void if the records show a disk with data."""
-        if not any(disk.data and disk.is_known for disk in self.disks_in(thing)):
-            thing.cycle.declaration, thing.cycle.needs_declaration = step, False
+        cycle = thing.cycle
+        with_data = [disk for disk in self.disks_in(thing) if disk.data and disk.is_known]
+        if not with_data:
+            cycle.declaration, cycle.weak_declaration, cycle.needs_declaration = step, None, False
+        elif all(disk.strength is not None for disk in with_data):
+            cycle.weak_declaration = step
 
     @staticmethod
     def on_locked(step, thing):
@@ -732,7 +760,8 @@ class World:
     def on_edited(self, step, thing):
         if not self.is_unconfirmed(thing):  # The recipient edits only its own, mistaken arrival.
             thing.cycle.donor = step.answers.get('donor', thing.cycle.donor)
-        thing.cycle.sensitivity = step.answers.get('sensitivity', thing.cycle.sensitivity)
+        if not self.sensitivities:
+            thing.cycle.sensitivity = step.answers.get('sensitivity', thing.cycle.sensitivity)
 
     def on_cost(self, step, thing):
         if step.answers.get('item') != 'subsidy':
@@ -744,12 +773,10 @@ class World:
     # departures
 
     def leave(self, step, thing, place, hand_over=None):
-        for disk in self.disks_in(thing):
-            disk.purged_at = None
         thing.departures.append(Departure(step, hand_over.terms if hand_over else {}, hand_over))
         is_for_repair = thing.owner and step.answers.get('nature') == 'possession'
         self.leak(thing, OWN_FILES if is_for_repair else frozenset())
-        thing.place = place
+        thing.place, thing.cycle.weak_declaration = place, None
 
     def leak(self, thing, harmless):
         for name in thing.inside:
@@ -768,7 +795,6 @@ class World:
         one.wipes = {disk: disk.wipes[-1] for disk in {*cycle.disks, *self.disks_in(thing)}
                      if not disk.data}
         one.is_passed_on = thing.place == 'intermediary'
-        one.follows_loan = thing.place in USERS
         cycle.hand_overs.append(one)
         for earlier in thing.departures:
             earlier.is_over = bool(earlier.back)
@@ -830,9 +856,7 @@ class World:
             return False
         cycle = thing.cycle
         return (bool(cycle.declaration) and not cycle.needs_declaration and not cycle.defects
-                and not cycle.locks and all(disk.meets(cycle.sensitivity)
-                                            or cycle.left_at_level(disk)
-                                            for disk in self.disks_in(thing)))
+                and not cycle.locks)
 
     def may_have_alarm(self, thing):
         return thing.has_left_unseen or any(self.disks[name].leaked_by for name in thing.leaks)
@@ -928,7 +952,13 @@ def report_of(step):
 
 
 def is_from_workshop(step):
-    return step.act == 'typed_as_gift' or step.answers.get('origin') == 'network'
+    return step.act == 'typed_arrival' or step.answers.get('origin') == 'network'
+
+
+def is_reception(step, thing):
+    """An arrival from a donor never answers a shipment."""
+    return (thing.place == 'sent' and step.shop == thing.shop
+            and (step.act == 'arrived' or is_from_workshop(step)))
 
 
 def strength_of(step):

@@ -178,7 +178,7 @@ class Story:
             is_here = self.world().things[step.thing].place == 'here'
             return step if is_here and step.thing != LOOSE else None
         other_way = {'imported': self.import_log, 'described': self.scan,
-                     'confirmed': self.confirm, 'typed_as_gift': self.type_as_gift,
+                     'confirmed': self.confirm, 'typed_arrival': self.type_arrival,
                      'delivery_closed': self.close_delivery, 'answered': self.answer}.get(step.act)
         if not other_way:
             return self.submit(step)
@@ -311,9 +311,11 @@ class Story:
         if not node.errors:
             both = map(entrances.comparable, (entrances.read_event(node, start), event))
             both = map(entrances.without_citation, both) if is_late else both
+            # A failure is recorded at once, so the page has no confirmations to compare with.
+            is_asked = warnings is not None and event.get('result', 'success') == 'success'
             self.checks += [(f'entrances: {entrance} records the same event', *both),
                             (f'entrances: {entrance} gives the same warnings', said,
-                             said if warnings is None or self.world().is_mistaken(step)
+                             said if not is_asked or self.world().is_mistaken(step)
                              else warnings - entrances.UNCONFIRMED)]
         return recorded_since(node, start)
 
@@ -405,11 +407,10 @@ class Story:
     def answer(self, node, step):
         disks.answer_removal(self, node, step)
 
-    def type_as_gift(self, node, step):
-        """A device comes from the other workshop, and a script records it as a donation."""
-        donor, kind = step.answers['donor'], 'imei' if step.thing in PHONES else 'serial'
-        node.insist('record', 'received', f'{kind}={self.real(step.thing)}', 'origin=external',
-                    f'donor={self.real(donor)}', f'donor_type={DONOR_TYPES[donor]}',
+    def type_arrival(self, node, step):
+        """A device comes from the other workshop, and a script records the number that it has."""
+        kind = 'imei' if step.thing in PHONES else 'serial'
+        node.insist('record', 'received', f'{kind}={self.real(step.thing)}', 'origin=network',
                     f'date={step.day}')
 
     def close_delivery(self, node, step):
@@ -542,14 +543,13 @@ def invent_unusual(story, dice, day, thing):
     report = disks.invent_report(dice, thing.inside)
     taken = [name_of(step) for step, _, _ in story.taken]
     undone = [name_of(step) for step, _, undo in story.taken if undo]
-    typed_donor = {'donor': dice.choice([*DONOR_TYPES])}
     steps = [Step(day, shop, thing.name, 'imported', report)] * 6 * bool(report)
     steps += [Step(day, shop, thing.name, 'described', {}),
               Step(day, other_shop(shop), thing.name, 'stranger', {}),
               Step(day, other_shop(shop), thing.name, 'received', {'origin': 'network'}),
-              Step(day, other_shop(shop), thing.name, 'typed_as_gift', typed_donor),
+              Step(day, other_shop(shop), thing.name, 'typed_arrival', {}),
               Step(day, 'alpha', '', 'delivery_closed', {'donor': THINGS[thing.name][0]})]
-    steps += [Step(day, shop, thing.name, 'typed_as_gift', typed_donor)] * 20 * (
+    steps += [Step(day, shop, thing.name, 'typed_arrival', {})] * 20 * (
         thing.place == 'sent')
     steps += [Step(day, shop, thing.name, 'undo', {'of': name})
               for name in taken[-1:] + dice.choices(taken, k=2)]
@@ -609,7 +609,7 @@ def choose_action(story, dice, day, thing):
 def fill(story, dice, step, form):
     """Returns the answers that differ from the preselected ones."""
     thing, said = story.world().things[step.thing], dict(step.answers)
-    if step.act in ON_DISKS and 'at' not in said:
+    if step.act in ON_DISKS | {'disk_found'} and 'at' not in said:
         kept = story.world().kept_disks(thing, step.shop) * (step.act != 'disk_removed')
         said['medium.serial'] = dice.choice(sorted(thing.inside) + kept or ['?'])
     for field, options in form.choices.items():
@@ -696,7 +696,7 @@ def invent(story, dice, day, name):
     is_unusual = dice.random() < 0.2 + 0.1 * thing.is_mistyped() and thing.place != 'awaited'
     step = (invent_unusual if is_unusual else choose_action)(story, dice, day, thing)
     if step.act in ('undo', 'restore', 'stranger', 'imported', 'described', 'confirmed',
-                    'typed_as_gift', 'delivery_closed', 'mended', 'renumbered', 'answered'):
+                    'typed_arrival', 'delivery_closed', 'mended', 'renumbered', 'answered'):
         return step
     if 'serial' in step.answers or step.act == 'replaced':
         return step if 'serial' in step.answers else None

@@ -65,7 +65,7 @@ def regret(story, dice, day, names):
     count = len(story.taken)
     for step in (invent(story, dice, day, name) for name in names):
         if step and 'of' not in step.answers and step.act not in (
-                'stranger', 'described', 'typed_as_gift', 'mistake', 'mended', 'renumbered',
+                'stranger', 'described', 'typed_arrival', 'mistake', 'mended', 'renumbered',
                 'answered') and not {'unsure', 'delay'} & set(step.answers):
             yield step
         if len(story.taken) > count:
