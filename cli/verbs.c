@@ -108,7 +108,7 @@ static int capture_end(struct context *c, struct capture *k, const char *path, i
 	if (is_lost)
 		written = fault_set(f, FAULT_FULL, "out of memory");
 	else if (is_answer && path)
-		written = file_write(path, (struct span){ (uint8_t *)k->text, k->size }, 0644,
+		written = file_write(path, (struct span){ (uint8_t *)k->text, k->size }, 0600,
 				     FILE_REPLACE, f);
 	else if (is_answer && k->size)
 		written = print_as_json(c->out, k->text, f);

@@ -259,6 +259,14 @@ static int confirm_erasure(struct fault *f)
 			      f);
 }
 
+static bool ask_about_note(void *context, const struct offered_note *note)
+{
+	struct fault ignored;
+	(void)context;
+	printf(_("Note on %s: %s\n"), safe(note->device), safe_sentence(note->text));
+	return person_confirm(stdout, _("Delete this note too? yes or no: "), &ignored) == 0;
+}
+
 static int run_erase(struct context *c, const struct arguments *a, struct fault *f)
 {
 	char typed[ANSWER_MAX];
@@ -268,6 +276,7 @@ static int run_erase(struct context *c, const struct arguments *a, struct fault 
 		.reference = a->operand,
 		.reference_count = (unsigned)a->count,
 		.shows_progress = !c->quiet && !c->json,
+		.choose_note = given(a, "yes") || !isatty(STDIN_FILENO) ? NULL : ask_about_note,
 		.confirm = given(a, "yes") ? NULL : confirm_erasure,
 	};
 	if (given(a, "status")) {
@@ -302,32 +311,37 @@ const struct verb verb_privacy_erase = {
 	.alias = "erase",
 	.operands = "[REFERENCE...]",
 	.summary = N_("erase a person's name from the events that this node recorded"),
-	.manual = N_("Erases a person's name from the events that this node recorded. Each event "
-		     "is\n"
-		     "replaced by a copy that has an alias instead of the name. A hub checks that\n"
-		     "the name is the only change, and every node then deletes the original "
-		     "event.\n"
-		     "Existing proofs remain valid.\n\n"
-		     "By default, all of this node's events that contain the name are changed. To\n"
-		     "change only one event, give its REFERENCE.\n\n"
-		     "The name is also erased from attached text files, notes and items waiting "
-		     "for\n"
-		     "review. It remains in attached PDFs and pictures, in backups, and in proofs\n"
-		     "already handed out.\n\n"
-		     "If someone typed a person's name in the serial number field, you can erase "
-		     "it\n"
-		     "there too. The device or disk keeps its status (such as \"wiped\"), even if "
-		     "it\n"
-		     "returns to the workshop.\n\n"
-		     "To keep the name out of the shell history, type it at the prompt, or pass "
-		     "it\n"
-		     "on standard input with --yes.\n\n"
-		     "Examples:\n"
-		     "  trac privacy erase\n"
-		     "  trac privacy erase --status"),
+	.manual = N_(
+		"Erases a person's name from the events that this node recorded. Each event "
+		"is\n"
+		"replaced by a copy that has an alias instead of the name. A hub checks that\n"
+		"the name is the only change, and every node then deletes the original "
+		"event.\n"
+		"Existing proofs remain valid.\n\n"
+		"By default, all of this node's events that contain the name are changed. To\n"
+		"change only one event, give its REFERENCE.\n\n"
+		"The name is also erased from attached text files, notes and items waiting "
+		"for\n"
+		"review. It remains in attached PDFs and pictures, in backups, and in proofs\n"
+		"already handed out.\n\n"
+		"The command also offers each note on the person's devices for deletion. With\n"
+		"--yes, it deletes those with a part of the name, a telephone number or an\n"
+		"e-mail address, and lists the others.\n\n"
+		"If someone typed a person's name in the serial number field, you can erase "
+		"it\n"
+		"there too. The device or disk keeps its status (such as \"wiped\"), even if "
+		"it\n"
+		"returns to the workshop.\n\n"
+		"To keep the name out of the shell history, type it at the prompt, or pass "
+		"it\n"
+		"on standard input with --yes.\n\n"
+		"Examples:\n"
+		"  trac privacy erase\n"
+		"  trac privacy erase --status"),
 	.json = "{\"recorded\": bool, \"texts\": [{\"reference\", \"text\", \"alias\"}], \"old\": [MEMBER],\n"
 		" \"also\": [reference], \"gone\": [reference], \"guessable\": N,\n"
-		" \"files\": [{\"sha256\", \"now\": string or null}], \"closed\": N, \"places\": N}\n"
+		" \"files\": [{\"sha256\", \"now\": string or null}], \"closed\": N, \"places\": N,\n"
+		" \"notes\": [{\"device\", \"text\", \"deleted\": bool}]}\n"
 		"with --status: {\"erased\": N, \"waiting\": N,\n"
 		" \"holders\": [{\"member\", \"last\": time or null}], \"also\": [reference]}",
 	.option = erase_options,

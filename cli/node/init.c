@@ -204,8 +204,7 @@ int plan_peer(struct plan *p, const char *text, struct fault *f)
 	return 0;
 }
 
-/* The ports of a node with public pages, as in tracd(8). */
-#define DEFAULT_HTTP "127.0.0.1:7480"
+/* The port of a node with public pages, as in tracd(8). */
 #define DEFAULT_HTTP_PUBLIC "127.0.0.1:7481"
 
 static int take_public_url(struct plan *p, const char *text, struct fault *f)
@@ -213,8 +212,6 @@ static int take_public_url(struct plan *p, const char *text, struct fault *f)
 	if (!public_url_is_valid(text))
 		return fault_set(f, FAULT_USAGE, "--public-url \"%s\" is not https://HOST or "
 				 "https://HOST/PATH of at most %d bytes", safe(text), PUBLIC_URL_MAX);
-	if (!*p->http)
-		snprintf(p->http, sizeof p->http, DEFAULT_HTTP);
 	return take_text(p->public_url, PUBLIC_URL_MAX, text, "public-url", f);
 }
 

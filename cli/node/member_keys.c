@@ -19,6 +19,7 @@
 #include "cli/node/await.h"
 #include "cli/node/next_keys.h"
 #include "cli/node/statement.h"
+#include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "proto/members/registry.h"
@@ -41,6 +42,23 @@ static int deliver_request(struct context *c, const char *path, const struct buf
 
 /* a key in base64 */
 #define KEY_TEXT_MAX 44
+
+/* A thief of the present key can write a request, so a person must compare the new key. */
+static int confirm_key(const struct arguments *a, const char *owner, const uint8_t *new_key,
+		       struct fault *f)
+{
+	char key[KEY_TEXT_MAX + 1];
+	if (given(a, "yes"))
+		return 0;
+	base64_write(key, new_key, KEY_SIZE);
+	if (!isatty(STDIN_FILENO))
+		return fault_set(f, FAULT_USAGE,
+				 "nothing was changed: %s requests the key %s. Confirm that key by "
+				 "telephone, then add --yes", owner, key);
+	fprintf(stderr, _("%s requests this new key:\n  %s\n"), owner, key);
+	return person_confirm(stderr, _("Compare the key by telephone, because a thief could have "
+					"written the request. Approve it? yes or no: "), f);
+}
 
 /* Advice on what the program cannot check: that copies of the keys are up to date, and who sent
  * the request. */
@@ -172,13 +190,14 @@ static int send_rotation(const char *home, const struct rotation *q, struct faul
 
 /* For stolen keys, q->from is raised to cover what they have signed since the request. The thief
  * may sign again before tracd has the statement, hence the loop. */
-static int approve(const char *home, struct span note, struct rotation *q, bool is_stolen,
-		   struct fault *f)
+static int approve(const char *home, struct span note, struct rotation *q,
+		   const struct arguments *a, struct fault *f)
 {
+	const bool is_stolen = given(a, "stolen") != NULL;
 	enum { ATTEMPTS_MAX = 20 };
 	struct known_log log;
 	struct fault ignored;
-	if (check_epoch(home, note, q, &log, f) < 0)
+	if (check_epoch(home, note, q, &log, f) < 0 || confirm_key(a, q->name, q->sign_key, f) < 0)
 		return -1;
 	for (unsigned attempt = 1;; attempt++) {
 		if (is_stolen && q->from < log.signed_size)
@@ -210,7 +229,7 @@ static int state(struct context *c, const struct arguments *a, const struct home
 			       h->network);
 	const uint64_t requested = q.from;
 	if (rc == 0)
-		rc = approve(c->home, bytes, &q, given(a, "stolen") != NULL, f);
+		rc = approve(c->home, bytes, &q, a, f);
 	buffer_clear(&note);
 	if (rc < 0)
 		return is_read ? fault_prefix(f, "%s", path) : -1;
@@ -247,6 +266,7 @@ static const struct option_row rotate_option[] = {
 	{ "output", 'o', "FILE", false, N_("write to this file instead of standard output") },
 	{ "stolen", 0, NULL, false, N_("with FILE: approve even if the old key has signed more "
 				       "entries since the request. They remain valid") },
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -260,10 +280,9 @@ const struct verb verb_member_rotate = {
 		     "but does not publish them. After the approval, the node switches to the new "
 		     "keys\n"
 		     "automatically. Earlier signatures remain valid.\n\n"
-		     "On the authority's node, FILE is the member's request. Confirm the new key "
-		     "with the member by\n"
-		     "telephone first, because anyone who has stolen the current keys can write "
-		     "such a request.\n\n"
+		     "On the authority's node, FILE is the member's request. The command shows the "
+		     "name and the new\n"
+		     "key, and asks you to confirm them with the member.\n\n"
 		     "Examples:\n"
 		     "  sudo trac member rotate -o rotation.txt\n"
 		     "  sudo trac member rotate rotation.txt"),
@@ -399,8 +418,7 @@ const struct verb verb_guardian_name = {
 	.least = 2, .most = 1 + GUARDIANS_MAX, .run = run_name,
 };
 
-/* Prints what the guardian is about to sign, in the same form as the text, so that guardians can
- * compare it by phone. */
+/* Prints what the guardian signs. */
 static int tell_succession(struct context *c, const char *network, const struct succession *q,
 			   const char *file, struct fault *f)
 {
@@ -433,7 +451,7 @@ static int sign(struct context *c, const struct arguments *a, struct buffer *not
 	struct buffer out;
 	buffer_init(&out, NOTE_BYTES_MAX);
 	write_bytes(&out, bytes.data, bytes.size);
-	int rc = note_add(&out, n.text, s, f);
+	int rc = confirm_key(a, network, q.sign_key, f) < 0 ? -1 : note_add(&out, n.text, s, f);
 	if (rc == 0)
 		rc = tell_succession(c, network, &q, a->operand[0], f);
 	if (rc == 0)
@@ -462,6 +480,7 @@ static int run_sign(struct context *c, const struct arguments *a, struct fault *
 
 static const struct option_row guardian_option[] = {
 	{ "key", 0, "KEYFILE", false, N_("the file with this guardian's secret key") },
+	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ NULL, 0, NULL, false, NULL },
 };
 
@@ -470,10 +489,9 @@ const struct verb verb_guardian_sign = {
 	.summary = N_("as a guardian, approve the replacement of the authority's key"),
 	.manual = N_("FILE is a request to replace the authority's key, written by trac member "
 		     "succession. The\n"
-		     "command adds your guardian signature to FILE, and prints the authority's new "
-		     "key. Before you\n"
-		     "return FILE, confirm that key with the authority, for example by "
-		     "telephone.\n\n"
+		     "command shows the network and the new key, and asks you to confirm them with "
+		     "the authority.\n"
+		     "It then adds your guardian signature to FILE.\n\n"
 		     "Example:\n"
 		     "  trac guardian sign succession.txt --key guardian.key"),
 	.json = "{\"signed\": FILE, \"network\", \"from\": N, \"sign_key\"}",

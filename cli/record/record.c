@@ -368,7 +368,8 @@ static const struct option_row option[] = {
 				      "interrupted run printed") },
 	{ "no-names", 0, NULL, false,
 	  N_("confirm that no value is a person's name; values that look like names are then "
-	     "published as typed, except for an operator, carrier, witness or private donor") },
+	     "published as typed, except for an inventory number, operator, carrier, witness or "
+	     "private donor") },
 	{ "confirm", 0, "CODE", true, N_("record the events that contradict the history in this "
 					 "way, such as not_arrived; repeatable") },
 	{ "strict", 0, NULL, false, N_("refuse an event that lacks a detail or has a warning, such "

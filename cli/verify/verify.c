@@ -703,8 +703,9 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (verify_is_about_node(c, a))
 		return verify_node(c, a, f);
 	if (!a->count)
-		return fault_set(f, FAULT_USAGE, "no file was given, so nothing was verified. Run: "
-						 "trac verify FILE");
+		return fault_set(f, FAULT_USAGE, "no file was given, so nothing was verified. Run trac "
+						 "verify FILE. For the logs of this node, run trac "
+						 "store check");
 	if (a->count > 1)
 		return fault_set(f, FAULT_USAGE, "too many arguments, starting at \"%s\". Verify "
 						 "one file at a time", a->operand[1]);
@@ -729,17 +730,15 @@ static const struct option_row option[] = {
 };
 
 const struct verb verb_verify = {
-	.name = "verify", .operands = "[FILE | SERIAL...]",
-	.summary = N_("verify a certificate, a proof file, a device's history or this node's logs"),
+	.name = "verify", .operands = "FILE | SERIAL...",
+	.summary = N_("verify a certificate, a proof file or a device's history"),
 	.manual = N_("Verifies a proof file (bundle) made by trac show --proof. It also verifies "
 		     "a\n"
 		     "donor's certificate (PDF) made by trac certificate, together with its proof file.\n"
 		     "You need only the authority's public key. You need no daemon and no "
 		     "network,\n"
 		     "and you do not have to trust the sender.\n\n"
-		     "At a node, serial numbers verify the histories of these devices. Without an\n"
-		     "argument, the command verifies all logs, like trac store check. It fails if a\n"
-		     "key or --quiet is given without a file.\n\n"
+		     "At a node, serial numbers verify the histories of these devices.\n\n"
 		     "The exit code is 0 if everything is proved, and 65 if FILE is not a proof\n"
 		     "file. It is 2 if an event is unproved, in doubt, or void (its author was\n"
 		     "revoked). Orphan events (signed, but from a closed log) do not cause a\n"

@@ -1,4 +1,4 @@
-/* trac verify without a file: verifies the logs of this node, or the histories of devices. */
+/* trac verify without a file: verifies the histories of devices. */
 #include "cli/verify/verify.h"
 
 #include <errno.h>
@@ -11,7 +11,6 @@
 #include "cli/core/output/text.h"
 #include "cli/terminal/wrap.h"
 #include "proto/base/shell.h"
-#include "store/db/library.h"
 
 /* An extension or a directory shows that a file was meant, also if it is missing. */
 static bool may_be_device(const char *operand)
@@ -31,20 +30,7 @@ bool verify_is_about_node(const struct context *c, const struct arguments *a)
 		if (!may_be_device(a->operand[i]))
 			return false;
 	}
-	/* A quiet script with an empty variable could not tell that its file was not verified. */
-	return (a->count || !c->quiet) && home_state(c->home) == HOME_GOOD;
-}
-
-static int verify_logs(struct context *c, const struct arguments *a, struct fault *f)
-{
-	if (store_check_library(f) < 0 || verb_store_check.run(c, a, f) < 0)
-		return -1;
-	if (!c->json)
-		wrap_format(c->out, "%s\n",
-			    _("The logs of this node are verified. No document was given, so none "
-			      "was verified. For a certificate or a proof file, run: trac verify "
-			      "FILE"));
-	return 0;
+	return a->count > 0 && home_state(c->home) == HOME_GOOD;
 }
 
 struct verdicts {
@@ -119,5 +105,5 @@ int verify_node(struct context *c, const struct arguments *a, struct fault *f)
 		wrap_format(c->err, "%s\n",
 			    _("--detail applies only to a file. For a device, run: trac show "
 			      "--detail DEVICE"));
-	return a->count ? verify_devices(c, a, f) : verify_logs(c, a, f);
+	return verify_devices(c, a, f);
 }

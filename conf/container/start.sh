@@ -7,8 +7,9 @@ conf=$TRAC_HOME/tracd.conf
 # Prints the answer of /health, and fails unless its status is 200.
 check_health() {
 	local address status
-	address=$(sed -n 's/^ *http *= *"\(.*\)".*/\1/p' "$conf" | tail -n 1 | tr -d '[]')
+	address=$(sed -n 's/^ *http_metrics *= *"\(.*\)".*/\1/p' "$conf" | tail -n 1 | tr -d '[]')
 	address=${address#tcp://}
+	address=${address/#\*/localhost}
 	exec 3<>"/dev/tcp/${address%:*}/${address##*:}"
 	printf 'GET /health HTTP/1.0\r\nHost: localhost\r\n\r\n' >&3
 	read -r _ status _ <&3
@@ -37,6 +38,6 @@ fi
 [ $# -eq 0 ] || echo "tracd-container: warning: these arguments have no effect: $*" >&2
 [[ -e $conf && ! -e $TRAC_HOME/join-unfinished ]] || join_network
 unset TRAC_INVITATION
-add_setting http 127.0.0.1:7480
+add_setting http_metrics 127.0.0.1:7482
 if grep -Eq '^ *role *= *.?(hub|authority)' "$conf"; then add_setting http_public 0.0.0.0:7481; fi
 exec tracd-run

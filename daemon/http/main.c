@@ -74,9 +74,9 @@ static int open_doors(struct http *h, const char *host, uint16_t port, struct fa
 	memcpy(metrics, h->metrics.host, sizeof metrics);
 	if (*metrics && door_open(h, &h->metrics, metrics, h->metrics.port, f) < 0)
 		return -1;
-	if (!*host && *metrics)
+	if (!*host && !*public && *metrics)
 		return 0;
-	if (door_open(h, &h->local, host, port, f) < 0)
+	if ((*host || !*public) && door_open(h, &h->local, host, port, f) < 0)
 		return -1;
 	if (h->groups && visits_open(h) < 0)
 		return fault_set(f, FAULT_FULL, "http: not enough memory for the pages");

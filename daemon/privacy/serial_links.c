@@ -6,6 +6,8 @@
  *   number behind that code.
  * - The number itself, if another event has it because it was typed differently or with --no-names.
  *
+ * It also links the code of an inventory number with the number itself, if a log has that too.
+ *
  * Each link is an identity_linked event in this node's log. Its side `a` is a code, and its side
  * `b` is the shared code or the number, of the same kind and maker.
  */
@@ -70,11 +72,27 @@ static void add_link(struct turn *t, struct link *l)
 		t->link[t->count++] = *l;
 }
 
+static void look_at_inventory_number(struct turn *t, const struct ident *id)
+{
+	struct link l = { .other = ident_of(id->kind, t->row->text, "") };
+	memcpy(l.other.scope, id->scope, sizeof l.other.scope);
+	if (!alias_read(t->value, &l.code)
+	    || !privatedb_is_public_number(t->privacy->privatedb, t->txn, &l.other))
+		return;
+	l.shared = l.code;
+	snprintf(l.typed, sizeof l.typed, "%s", t->row->text);
+	add_link(t, &l);
+}
+
 static void look_at_ident(void *turn, const struct ident *id)
 {
 	struct turn *t = turn;
 	if (strcmp(id->value, t->value) != 0)
 		return;
+	if (id->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG) {
+		look_at_inventory_number(t, id);
+		return;
+	}
 	struct link l = { .other = ident_of(id->kind, t->row->text, id->scope) };
 	if (!serial_code(t->row->text, &l.other, &l.shared) || !alias_read(t->value, &l.code))
 		return;
@@ -141,7 +159,8 @@ static int pack_link(struct privacy *self, struct link *l, struct buffer *out, s
 	Trac__Event e = TRAC__EVENT__INIT;
 	a.has_kind = true;
 	a.kind = l->other.kind;
-	a.maker = *l->other.scope ? l->other.scope : NULL;
+	char **owner = a.kind == TRAC__IDENTIFIER_KIND__ASSET_TAG ? &a.scope : &a.maker;
+	*owner = *l->other.scope ? l->other.scope : NULL;
 	Trac__Identifier b = a;
 	a.value = l->code.text;
 	b.value = l->other.value;

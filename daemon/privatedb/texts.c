@@ -65,7 +65,7 @@ struct taking {
 	struct privatedb *privatedb;
 	struct txn *reader;
 	const Trac__Event *event;
-	unsigned no_names; /* record_add() */
+	bool no_names;
 	struct fault *fault;
 };
 
@@ -191,12 +191,30 @@ static const char *code_of_serial(const struct taking *t, const char *text,
 	return privatedb_store_text(t->privatedb, shared, text, t->fault);
 }
 
+/* A new code is made of the normalised number, so that 12-34 and 1234 remain one device. */
+static const char *code_of_number(const struct taking *t, const char *text, const struct ident *id)
+{
+	struct privatedb *self = t->privatedb;
+	struct alias code;
+	if (privatedb_is_public_number(self, t->reader, id))
+		return text;
+	if (!privatedb_find_code(self, text, &code)) {
+		keys_make_alias(self->keys, id->value, &code);
+		if (!texts_find(self->texts, code.text)
+		    && file_under(self, &code, text, t->fault) < 0)
+			return NULL;
+	}
+	return privatedb_store_text(self, &code, text, t->fault);
+}
+
 static const char *code_of(void *ctx, const char *field, const char *text, const struct ident *id)
 {
 	const struct taking *t = ctx;
 	struct alias code;
+	if (id && id->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG && !id->junk)
+		return code_of_number(t, text, id);
 	if (is_said(t, field, text)
-	    || ((t->no_names > 1 || is_nobody(t->privatedb, text)) && !personal_has_number(text)))
+	    || ((t->no_names || is_nobody(t->privatedb, text)) && !personal_has_number(text)))
 		return text;
 	if (id && serial_code(text, id, &code))
 		return code_of_serial(t, text, &code);
@@ -246,15 +264,14 @@ static int name_recipient(const struct privatedb *self, Trac__TransferSent *sent
 }
 
 int privatedb_encode_texts(struct privatedb *self, struct txn *reader, Trac__Event *e,
-			   unsigned no_names, bool *changed, struct fault *f)
+			   bool no_names, bool *changed, struct fault *f)
 {
 	struct taking t = { self, reader, e, no_names, f };
 	const struct leaving how = { .is_member = is_member,
 				     .code = code_of,
 				     .keep = keep,
 				     .ctx = &t,
-				     .are_numbers = no_names > 0,
-				     .are_products = no_names > 1 };
+				     .has_no_names = no_names };
 	/* a lot keeps its code, also when its name would leave, or a partner has let it out */
 	struct alias code;
 	const bool is_other_lot = e->lot && strcmp(e->lot, self->uncoded_lot);

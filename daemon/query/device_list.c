@@ -144,7 +144,7 @@ static Trac__Event *read_hand_over(struct list *w, const struct held *h)
 	return NULL;
 }
 
-/* Returns true if keep_prices hides an earlier sale of the device that I25 has counted. */
+/* Returns true if the log hides an earlier sale of the device that I25 has counted. */
 static bool follows_hidden_sale(struct list *w, const struct held *h)
 {
 	struct position at = h->hidden;
@@ -162,7 +162,7 @@ static bool follows_hidden_sale(struct list *w, const struct held *h)
 	return is_sale;
 }
 
-/* Adds the mode and the price that the setting keep_prices has kept out of the log. */
+/* Adds the mode and the price that are not in the log. */
 static struct held complete_way(struct list *w, const struct held *h)
 {
 	struct held whole = *h;

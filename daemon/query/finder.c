@@ -140,13 +140,14 @@ static int find_list(struct queries *self, struct txn *t, const Trac__LookupRequ
 {
 	int rc = 0;
 	*found = (struct found){ 0 };
-	if (q->n_device == 0 || q->n_device > LOOKUP_LIST_MAX)
+	if (q->n_device == 0 || q->n_device > LOOKUP_LIST_MAX || q->n_device_code > q->n_device)
 		return fault_set(f, FAULT_INPUT, "a lookup accepts 1 to %d devices, not %zu",
 				 LOOKUP_LIST_MAX, q->n_device);
-	for (size_t i = 0; i < q->n_device && rc == 0; i++) {
+	for (size_t i = 0; i < q->n_device + q->n_device_code && rc == 0; i++) {
+		const char *text = i < q->n_device ? q->device[i] : q->device_code[i - q->n_device];
 		struct found one = { 0 };
 
-		rc = find_one(self, t, q->device[i], &one, f);
+		rc = find_one(self, t, text, &one, f);
 		if (rc == 0)
 			rc = add_one(found, &one, f);
 		free(one.at);

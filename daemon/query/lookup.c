@@ -568,7 +568,7 @@ void query_start_bundle(struct queries *self, struct call *c, bundler_take *take
 /* --- the reply to trac --- */
 
 struct lookup_task {
-	Trac__LookupRequest request; /* with codes; owns its list of devices */
+	Trac__LookupRequest request; /* with codes; owns their list */
 	struct bundling bundling;
 	bool names_own_event, has_hub;
 	struct contact contact;
@@ -591,7 +591,8 @@ static struct lookup_task *lookup_create(struct queries *self, const Trac__Reque
 		return NULL;
 	}
 	l->request = *q;
-	l->request.device = device;
+	l->request.device_code = device;
+	l->request.n_device_code = 0;
 	trac__bundle__init(&l->bundling.bundle);
 	l->bundling.is_for_trac = true;
 	l->bundling.members_root = (struct span){ request->members_root.data,
@@ -602,12 +603,10 @@ static struct lookup_task *lookup_create(struct queries *self, const Trac__Reque
 				  : NULL;
 	if (q->n_device > 1)
 		privatedb_hold(self->privatedb);
-	for (size_t i = 0; i < q->n_device; i++)
-		device[i] =
-			privatedb_find_query_code(self->privatedb, q->device[i], &l->code[i + 1])
-					&& !privatedb_has_shared_code(self->privatedb, q->device[i])
-				? l->code[i + 1].text
-				: q->device[i];
+	for (size_t i = 0; i < q->n_device; i++) {
+		if (privatedb_find_query_code(self->privatedb, q->device[i], &l->code[i + 1]))
+			device[l->request.n_device_code++] = l->code[i + 1].text;
+	}
 	privatedb_release(self->privatedb);
 	return l;
 }
@@ -690,7 +689,7 @@ static void lookup_write(struct lookup_task *l, struct queries *self, struct buf
 static void lookup_destroy(struct lookup_task *l)
 {
 	bundling_clear(&l->bundling);
-	free(l->request.device);
+	free(l->request.device_code);
 	free(l);
 }
 

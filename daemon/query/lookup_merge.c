@@ -223,7 +223,7 @@ void merge_list_identifiers(struct lookup_merge *m, struct ledger *snapshot, str
 }
 
 /* Keeps as many identifiers as one lookup accepts. Those for which this node's events have a code
- * are replaced by it, which needs the private database, and therefore the event loop. */
+ * are followed by it, which needs the private database, and therefore the event loop. */
 void merge_encode_identifiers(struct lookup_merge *m)
 {
 	struct privatedb *db = m->queries->privatedb;
@@ -232,9 +232,11 @@ void merge_encode_identifiers(struct lookup_merge *m)
 	if (m->identifiers.count == 0)
 		return;
 	privatedb_hold(db);
-	for (unsigned i = 0; i < m->identifiers.count && i < LOOKUP_LIST_MAX; i++) {
+	for (unsigned i = 0; i < m->identifiers.count && encoded.count < LOOKUP_LIST_MAX; i++) {
 		const char *value = m->identifiers.value[i];
-		values_add(&encoded, privatedb_find_code(db, value, &code) ? code.text : value);
+		values_add(&encoded, value);
+		if (encoded.count < LOOKUP_LIST_MAX && privatedb_find_code(db, value, &code))
+			values_add(&encoded, code.text);
 	}
 	privatedb_release(db);
 	values_clear(&m->identifiers);

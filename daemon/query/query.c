@@ -146,16 +146,23 @@ static void add_codes(struct values *v, const char *typed)
 	}
 }
 
-/* The reference of an event, "member/1042", is asked for as it is. */
-static void add_typed(struct values *v, const char *typed)
+/* The reference of an event, "member/1042", is asked for as it is. A text that has a code here,
+ * such as an inventory number, is not sent. */
+static void add_typed(struct queries *self, struct values *v, const char *typed)
 {
 	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];
+	struct alias code;
 	if (strlen(typed) > TEXT_MAX)
 		return;
 	const bool travels = query_may_send_text(typed);
-	if ((travels || is_in_capitals(typed)) && !leaves_as_serial(typed))
+	const bool has_code = privatedb_find_query_code(self->privatedb, typed, &code);
+	if ((travels || is_in_capitals(typed)) && (has_code || !leaves_as_serial(typed)))
 		add_codes(v, typed);
-	if (!travels)
+	if (has_code) {
+		ident_query(code.text, value[0]);
+		values_add(v, value[0]);
+	}
+	if (!travels || has_code)
 		return;
 	if (strchr(typed, '/'))
 		values_add(v, typed);
@@ -184,16 +191,17 @@ static void add_held(struct values *v, const Trac__Bundle *held)
 	}
 }
 
-int lookup_values(const Trac__LookupRequest *q, const Trac__Bundle *held, struct values *out)
+int lookup_values(struct queries *self, const Trac__LookupRequest *q, const Trac__Bundle *held,
+		  struct values *out)
 {
 	const Trac__LookupScope scope = q->has_scope ? q->scope : TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE;
 	*out = (struct values){ 0 };
 	if (scope == TRAC__LOOKUP_SCOPE__LOOKUP_WATCH)
 		return 0;
 	for (size_t i = 0; i < q->n_device; i++)
-		add_typed(out, q->device[i]);
+		add_typed(self, out, q->device[i]);
 	if (scope == TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE)
-		add_typed(out, q->query ? q->query : "");
+		add_typed(self, out, q->query ? q->query : "");
 	/* what may not be asked for is not asked for under another name */
 	if (out->count > 0 || scope == TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT
 	    || scope == TRAC__LOOKUP_SCOPE__LOOKUP_LOT || scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR)

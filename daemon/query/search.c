@@ -62,11 +62,11 @@ static bool add_if_match(void *ctx, const char *code, const char *text)
 }
 
 /* An import asks for each of its serial numbers, and a query of the private database costs ten
- * system calls. A plain number has a code only if an older version gave it its own. */
+ * system calls. Most numbers have no code, which the index shows. */
 static bool may_have_code(struct queries *self, struct txn *t, const char *text)
 {
 	struct alias own;
-	if (strlen(text) > TEXT_MAX || !leaves_as_number(text))
+	if (strlen(text) > TEXT_MAX || !leaves_as_serial(text))
 		return true;
 	keys_make_alias(self->keys, text, &own);
 	return is_identifier(self, t, own.text);

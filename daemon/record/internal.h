@@ -93,7 +93,7 @@ int corrections_check(struct record *self, struct txn *t, const Trac__Event *e, 
  * the earlier one. no_names: as record_add() has it.
  * Returns 1 if a recipient was taken out, otherwise 0, or -1.
  */
-int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsigned no_names,
+int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, bool no_names,
 		  bool *changed, struct fault *f);
 
 /* --- deliveries.c --- */

@@ -409,7 +409,7 @@ int corrections_check(struct record *self, struct txn *t, const Trac__Event *e, 
 			 "target", reference, shell_command("trac show %s", reference).text);
 }
 
-int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, unsigned no_names,
+int prepare_event(struct record *self, struct txn *reader, Trac__Event *e, bool no_names,
 		  bool *changed, struct fault *f)
 {
 	texts_release(privatedb_texts(self->privatedb));

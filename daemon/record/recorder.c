@@ -183,7 +183,7 @@ static int add_salt(struct recorder *r, struct item *it, struct fault *f)
 /* Leaves in the event what may leave the workshop. With nothing to take out, its bytes stay as they
  * came. */
 static int take_out(struct record *self, struct txn *reader, struct item *it, Trac__Event *e,
-		    unsigned no_names, struct fault *f)
+		    bool no_names, struct fault *f)
 {
 	struct buffer *b = &self->recorder->bytes;
 	bool changed;

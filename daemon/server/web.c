@@ -83,7 +83,7 @@ static void send_metrics_address(struct server *self)
 
 void server_reload(struct server *self)
 {
-	if (*self->settings->http)
+	if (*self->settings->http || *self->settings->http_public)
 		send_imprint(self);
 }
 
@@ -228,21 +228,22 @@ static void ask_figures(struct server *self, uint32_t request)
 		indicators_start_public(self->indicators, &w->figures);
 }
 
-static void announce_port(struct server *self)
+/* The dashboard has its public address, or else that of the first listener that serves it. */
+static void announce_dashboard(struct server *self, const char *address, unsigned port)
 {
 	const struct settings *s = self->settings;
 	struct web *w = self->web;
 	char host[ADDRESS_MAX + 1];
-	split_port(s->http, host, sizeof host);
+	split_port(address, host, sizeof host);
 	if (*s->http_public && *s->public_url)
 		snprintf(w->dashboard, sizeof w->dashboard, "%s", s->public_url);
 	else
-		snprintf(w->dashboard, sizeof w->dashboard, "http://%s:%u/", host, w->port);
+		snprintf(w->dashboard, sizeof w->dashboard, "http://%s:%u/",
+			 strcmp(host, "*") == 0 ? "localhost" : host, port);
 	if (web_dashboard(self))
-		log_line(LOG_NOTE, "HTTP on port %u; the dashboard is at %s", w->port,
-			 w->dashboard);
+		log_line(LOG_NOTE, "HTTP on port %u; the dashboard is at %s", port, w->dashboard);
 	else
-		log_line(LOG_NOTE, "HTTP on port %u", w->port);
+		log_line(LOG_NOTE, "HTTP on port %u", port);
 }
 
 static void on_message(void *ctx, struct span bytes)
@@ -257,11 +258,13 @@ static void on_message(void *ctx, struct span bytes)
 	switch (read_u8(&r)) {
 	case IPC_HTTP_READY:
 		w->port = read_u16(&r);
-		announce_port(self);
+		announce_dashboard(self, self->settings->http, w->port);
 		break;
 	case IPC_HTTP_PAGES_READY:
 		w->public_port = read_u16(&r);
 		log_line(LOG_NOTE, "public pages on port %u, for a proxy", w->public_port);
+		if (!*self->settings->http)
+			announce_dashboard(self, self->settings->http_public, w->public_port);
 		break;
 	case IPC_HTTP_ASK:
 		request = read_u32(&r);
@@ -310,9 +313,9 @@ int web_create(struct server *self, struct fault *f)
 
 int server_spawn_http(struct server *self, struct fault *f)
 {
-	return *self->settings->http || *self->settings->http_metrics
-		       ? child_start(&self->web->child, f)
-		       : 0;
+	const struct settings *s = self->settings;
+	return *s->http || *s->http_public || *s->http_metrics ? child_start(&self->web->child, f)
+							       : 0;
 }
 
 void web_destroy(struct server *self)
@@ -336,7 +339,7 @@ unsigned web_port(const struct server *self)
 
 const char *web_dashboard(const struct server *self)
 {
-	const bool is_enabled = *self->settings->http
+	const bool is_enabled = (*self->settings->http || *self->settings->http_public)
 				&& (settings_pages(self->settings) & PAGES_FIGURES);
 	return is_enabled ? self->web->dashboard : NULL;
 }

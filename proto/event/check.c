@@ -143,11 +143,31 @@ bool event_missing_field(const struct fault *f, char *out, size_t room)
 		|| fault_is(f, event_missing_because)) && fault_argument(f, 1, out, room);
 }
 
+/* The log lacks the mode of a household's hand-over, so a copy or a hand-back may lack it too. */
+static bool may_be_private(const ProtobufCMessage *m, const struct place *p)
+{
+	const Trac__MadeAvailable *b = (const Trac__MadeAvailable *)m;
+	if (m->descriptor != &trac__made_available__descriptor || strcmp(p->field->name, "mode") != 0)
+		return false;
+	return b->to_owner
+	       || (!p->needs_details && b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER);
+}
+
+int event_check_mode(const Trac__Event *e, struct fault *f)
+{
+	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE || e->made_available->has_mode
+	    || e->made_available->to_owner)
+		return 0;
+	return fault_set(f, FAULT_INPUT, missing_word, "made_available.mode",
+			 word_choices(&trac__mode__descriptor).text);
+}
+
 static int check_field(const ProtobufCMessage *m, const struct place *p, struct fault *f)
 {
 	size_t count = field_count(m, p->field);
 	bool list = p->field->label == PROTOBUF_C_LABEL_REPEATED;
-	if (count == 0 && p->rule->required && (p->needs_details || !p->rule->is_detail)) {
+	if (count == 0 && p->rule->required && (p->needs_details || !p->rule->is_detail)
+	    && !may_be_private(m, p)) {
 		if (p->field->type != PROTOBUF_C_TYPE_ENUM)
 			return fault_set(f, FAULT_INPUT, missing_value, path_of(p).text);
 		return fault_set(f, FAULT_INPUT, missing_word, path_of(p).text,

@@ -20,6 +20,8 @@
 int event_check(struct span bytes, int64_t now_ms, struct fault *f);
 /* The same, and returns the event, to be freed with unpack_free(); NULL: refused. */
 Trac__Event *event_checked(struct span bytes, int64_t now_ms, struct fault *f);
+/* Requires the mode of a new hand-over. event_checked() does not, because a copy may lack it. */
+int event_check_mode(const Trac__Event *e, struct fault *f);
 /* Like event_check(), but also requires the details. */
 int event_check_complete(struct span bytes, int64_t now_ms, struct fault *f);
 

@@ -131,6 +131,15 @@ static bool needs_reports(const struct figure *g, const struct group_backlog *gr
 	       && figure_source(g) & (1u << COUNT_DISTRIBUTED | 1u << COUNT_DELAY);
 }
 
+bool figure_reveals_households(const struct figure *g, bool by_party)
+{
+	const struct group_backlog group = { .by_recipient = by_party,
+					     .counts.hides_prices = true };
+	const enum measure m = g->numerator;
+	return needs_reports(g, &group) || m == MEASURE_OUT_PUBLIC || m == MEASURE_PRIORITY_UNKNOWN
+	       || m == MEASURE_PLACE_UNKNOWN;
+}
+
 bool figure_lacks_situations(const struct figure *g, const uint64_t measure[MEASURE_COUNT])
 {
 	const enum measure m = g->numerator;

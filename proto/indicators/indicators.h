@@ -57,6 +57,9 @@ extern const struct figure figures[]; /* ends with a NULL id */
 const struct figure *figure_find(const char *id);
 /* Returns true if the indicator needs the households, which only monthly reports bring to a hub. */
 bool stated_only(const struct figure *g);
+/* Returns true if the indicator can reveal a detail of a household that is not in the log, such as
+ * its situation or a price. `by_party`: it is broken down by party. */
+bool figure_reveals_households(const struct figure *g, bool by_party);
 
 enum { SOURCE_STRUCTURES = 1 << 20, SOURCE_PARTIES = 1 << 21, SOURCE_DAYS = 1 << 22 };
 /* Returns the counters that an indicator reads, as bits, and whether it distinguishes workshops,

@@ -89,7 +89,7 @@ static bool is_in_number(const struct letters *l, const struct words *w)
 	       || (l->size == SHORT_LETTERS + 1 && digits >= SHORT_DIGITS);
 }
 
-/* The numbers of makers and inventories. */
+/* The numbers of makers, and the labels of workshops. */
 static bool is_number(const char *text)
 {
 	char label[LABEL_SIZE + 1];
@@ -163,11 +163,6 @@ static bool is_plain(const char *text)
 			return false;
 	}
 	return !strchr(text, '@') && !has_long_digits(w.low) && !personal_has_number(text);
-}
-
-bool leaves_as_number(const char *text)
-{
-	return is_number(text);
 }
 
 bool leaves_as_serial(const char *text)
@@ -345,12 +340,10 @@ static bool is_known_value(const struct leaving *how, const ProtobufCMessage *m)
 	const Trac__Identifier *i = (const Trac__Identifier *)m;
 	if (m->descriptor != &trac__identifier__descriptor || !i->value)
 		return false;
-	const bool is_tag = i->kind == TRAC__IDENTIFIER_KIND__LABEL
-			    || i->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
 	const bool has_form = i->kind == TRAC__IDENTIFIER_KIND__UUID
 			      || i->kind == TRAC__IDENTIFIER_KIND__MAC;
-	if (is_tag)
-		return how->are_numbers && !personal_has_number(i->value);
+	if (i->kind == TRAC__IDENTIFIER_KIND__LABEL)
+		return how->has_no_names && !personal_has_number(i->value);
 	return is_serial(i->value) || (has_form && !ident_form_refusal(i->kind, i->value));
 }
 
@@ -410,7 +403,7 @@ static bool leave_text(struct leaves *l, const ProtobufCMessage *m, const struct
 	if (r->leaves == is_structure && l->how->is_member(l->how->ctx, *text))
 		return true;
 	if (r->leaves ? r->leaves == is_number && is_known_value(l->how, m)
-	    : l->how->are_products && !personal_has_number(*text))
+	    : l->how->has_no_names && !personal_has_number(*text))
 		return true;
 	if (!r->leaves)
 		cut_to_product(*text, cut);
@@ -429,6 +422,26 @@ static bool leave_text(struct leaves *l, const ProtobufCMessage *m, const struct
 	return true;
 }
 
+/* A placeholder such as "0000" stays as it is, because its code would join all its devices. */
+static bool is_inventory_number(const ProtobufCMessage *m, const char *field, const char *text)
+{
+	struct ident id;
+	if (m->descriptor != &trac__identifier__descriptor
+	    || ((const Trac__Identifier *)m)->kind != TRAC__IDENTIFIER_KIND__ASSET_TAG)
+		return false;
+	return read_ident(m, field, text, &id) && !id.junk;
+}
+
+/* Handles any text. Returns false if it cannot be kept. */
+static bool leave_value(struct leaves *l, const ProtobufCMessage *m,
+			const ProtobufCFieldDescriptor *f, const struct place *at, const char **text)
+{
+	struct alias code;
+	if (is_inventory_number(m, f->name, *text))
+		return alias_read(*text, &code) || leave_code(l, m, f->name, text);
+	return is_harmless(f, *text) || leave_text(l, m, at, text);
+}
+
 static bool leave_message(struct leaves *l, const ProtobufCMessage *m, const struct place *in)
 {
 	for (unsigned i = 0; i < m->descriptor->n_fields; i++) {
@@ -439,7 +452,7 @@ static bool leave_message(struct leaves *l, const ProtobufCMessage *m, const str
 		for (size_t k = 0, count = field_count(m, f); k < count; k++) {
 			const char **value = (const char **)field_value(m, f, k);
 			const struct place at = { in, f->name, k };
-			if (is_text ? !is_harmless(f, *value) && !leave_text(l, m, &at, value)
+			if (is_text ? !leave_value(l, m, f, &at, value)
 			    : !leave_message(l, field_message(m, f, k), &at))
 				return false;
 		}

@@ -5,6 +5,8 @@
  *
  * Of the name of a product the known words leave, and the whole stays at home as well: codes would
  * make two products of one.
+ *
+ * An inventory number always gets a code, because donors name computers after their users.
  */
 #ifndef TRAC_REDACTION_LEAVES_H
 #define TRAC_REDACTION_LEAVES_H
@@ -24,8 +26,7 @@ struct leaving {
 	 * nothing. false: it cannot be kept. */
 	bool (*keep)(void *ctx, const char *placed);
 	void *ctx;
-	bool are_numbers;              /* somebody said that no inventory number names a person */
-	bool are_products;             /* nor a model, a tool or the like */
+	bool has_no_names;             /* The user has confirmed that no text names a person. */
 };
 
 /* Leaves in an event only what may leave. Returns the number of texts that changed; -1: one cannot
@@ -35,9 +36,6 @@ int leaves_only(Trac__Event *e, const struct leaving *l);
 /* Puts such a text back, which is borrowed. */
 void leaves_return(Trac__Event *e, const char *placed);
 
-/* Whether an inventory number or a sticker leaves as it is. The others may name people, and only a
- * person can tell: "LABEGE-1", "PC-CHERIF". */
-bool leaves_as_number(const char *text);
 /* Whether a serial number leaves as it is, and not as a code. */
 bool leaves_as_serial(const char *text);
 /* The same for who did something: "tech-2", "p-482193", and not "jdupont". */

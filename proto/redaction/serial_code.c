@@ -54,3 +54,9 @@ bool serial_readings_have(const struct serial_readings *r, const char *text)
 	}
 	return false;
 }
+
+bool ident_is_hidden_number(const struct ident *id)
+{
+	struct alias code;
+	return id->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG && alias_read(id->value, &code);
+}

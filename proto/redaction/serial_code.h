@@ -29,4 +29,7 @@ void serial_readings(const char *typed, struct serial_readings *out);
 /* Whether a text of an event is one of these codes. */
 bool serial_readings_have(const struct serial_readings *r, const char *text);
 
+/* Whether an identifier is the code of an inventory number, whose text the reader lacks. */
+bool ident_is_hidden_number(const struct ident *id);
+
 #endif

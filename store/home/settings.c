@@ -193,13 +193,15 @@ static void options_build(cfg_opt_t *opt)
 		const cfg_opt_t list = CFG_STR_LIST(settings_table[i].name, NULL, CFGF_NONE);
 		opt[i] = setting_is_list(&settings_table[i]) ? list : text;
 	}
-	const cfg_opt_t end = CFG_END();
-	opt[settings_count] = end;
+	/* Stored files may have this setting, which has no effect. */
+	const cfg_opt_t retired = CFG_STR("keep_prices", NULL, CFGF_NODEFAULT), end = CFG_END();
+	opt[settings_count] = retired;
+	opt[settings_count + 1] = end;
 }
 
 static int parse(char *text, struct fault *f)
 {
-	cfg_opt_t opt[ROWS_MAX + 1];
+	cfg_opt_t opt[ROWS_MAX + 2];
 	assert(settings_count <= ROWS_MAX);
 	options_build(opt);
 	if (!*text)      /* fmemopen() takes no empty text; read_text_file() leaves room */

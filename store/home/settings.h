@@ -90,7 +90,6 @@ struct settings {
 	struct verifier witness_log[WITNESS_LOGS_MAX];   /* logs of others to cosign */
 	unsigned publish_threshold;        /* smaller cells of a publication are hidden */
 	unsigned move_hand_overs;          /* 1: old ones lose their households in the log */
-	unsigned keep_prices;              /* 1: new ones say neither mode nor price */
 };
 
 /* Reads home/tracd.conf and home/authority.vkey. FAULT_CONFIG: the sentence has the file, line,

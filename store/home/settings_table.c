@@ -171,13 +171,13 @@ const struct setting settings_table[] = {
 	  NULL, 0, is_copy, FIELD(backup_copy) },
 	{ "http", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The loopback address that serves the pages, health checks, metrics and logs over HTTP. "
-	  "If empty, HTTP is disabled",
+	  "Every user of this machine can read the logs there",
 	  FAULT_WORDS("a local address (127.0.0.1:port, [::1]:port or localhost:port; port 0 picks "
 		      "a free port), or an empty value to disable this listener"),
 	  NULL, ADDRESS_HTTP, is_http, FIELD(http) },
 	{ "http_public", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The address that serves only the public pages, usually for a reverse proxy that "
-	  "publishes them at public_url. Requires the setting http",
+	  "publishes them at public_url",
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
 	  NULL, ADDRESS_HTTP, NULL, FIELD(http_public) },
 	{ "http_metrics", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
@@ -298,10 +298,6 @@ const struct setting settings_table[] = {
 	  "Whether to remove the household data of earlier hand-overs from the log, permanently "
 	  "and on all nodes. Read tracd.conf(5) first",
 	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(move_hand_overs) },
-	{ "keep_prices", SETTING_CHOICE, "", 1, 1, "no", NULL,
-	  "Whether to keep private, at the workshop, the price and whether a household was given a "
-	  "device or bought it. Read tracd.conf(5) first",
-	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(keep_prices) },
 };
 const unsigned settings_count = sizeof settings_table / sizeof settings_table[0];
 

@@ -34,10 +34,12 @@ builds() {
 
 journals() { for name in authority hub shop; do podman logs --tail 15 $name 2>&1 || true; done; }
 # once VOLUME COMMAND...: runs a command in a container of its own
-once() { podman run --rm "${OPTIONS[@]}" -v "$1:/data" tracd "${@:2}"; }
-# serve NAME ARGUMENT...: starts a container with the volume of that name
+once() {
+	podman run --rm "${OPTIONS[@]}" -v "$1:/data" -v "$1-mark:/data/node.fence" tracd "${@:2}"
+}
+# serve NAME ARGUMENT...: starts a container with the volumes of that name
 serve() {
-	podman run -d "${OPTIONS[@]}" --name "$1" -v "$1:/data" "${@:2}"
+	podman run -d "${OPTIONS[@]}" --name "$1" -v "$1:/data" -v "$1-mark:/data/node.fence" "${@:2}"
 	wait_for "$1 answers" trac "$1" status
 }
 trac() { podman exec "$1" trac "${@:2}"; }
@@ -102,13 +104,11 @@ is_recreated() {
 	trac hub record cost_recorded item=structure amount=1 tax_included=no
 	wait_for "the hub's event has left" trac authority show toulouse/0
 }
-# by the command of doc/install.md
 is_restored() {
 	replace_hub
 	podman volume rm hub
 	podman volume create hub
 	podman volume import hub "$WORK/volume.tar"
-	once hub sh -c "$(sed -n 's/^podman run --rm -v tracd:.data tracd //p' doc/install.md)"
 	podman pause authority shop
 	serve hub tracd
 	has_status hub quarantine true

@@ -67,8 +67,7 @@ class Entrance:
         """The folder may already have a home, and USB drives with the logs of its network."""
         drives = sorted(Path(self.shop.work).glob('drive?'))
         if not drives:
-            self.trac('init', 'authority', '--network', 'world.example', '--name', 'shop',
-                      '--commune', '31555')
+            self.trac('init', 'standalone', '--name', 'shop', '--commune', '31555')
         self.shop.start_tracd()
         for drive in drives:
             self.trac('sync', str(drive), '--yes')

@@ -184,8 +184,10 @@ void reach_complete_json(const struct reach *r, bool lacks_events, json_t *to);
 /* --- private texts (store/private/texts.h) --- */
 
 /* While this is set, the process shows codes as if the workshop had no texts. It is for programs
- * that must not receive private names. */
-void typed_withhold(bool withholds);
+ * that must not receive private names. Returns the previous value. */
+bool typed_withhold(bool withholds);
+/* Returns the code that events have in place of a text, or else the text, which may be NULL. */
+const char *typed_code(const char *home, const char *text, char room[TEXT_MAX + 1]);
 /* Opens the texts of a workshop. Returns NULL if it has none; the next calls accept NULL. */
 struct texts *typed_open(const char *home);
 /* Frees the texts that were read, and reports an error in reading them. `t` remains open. */
@@ -212,6 +214,7 @@ void typed_say_lot(struct texts *t, const char *lot, char out[TYPED_LOT_SIZE]);
 bool typed_has_code(struct span entry);
 int typed_pick(struct texts *from, struct span entry, const Trac__Event *e, struct texts **to);
 int typed_pick_text(struct texts *from, const char *text, struct texts **to);
+int typed_pick_code(struct texts *from, const char *code, struct texts **to);
 /* Adds the serial numbers that the user gave, if the events have their shared codes
  * (proto/redaction/serial_code.h). An event may be NULL. */
 int typed_pick_serials(char *const *given, unsigned given_count, Trac__Event *const *event,

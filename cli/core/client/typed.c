@@ -40,9 +40,11 @@ static struct texts *typed_create(struct private_db *db)
 
 static bool is_withheld;
 
-void typed_withhold(bool withholds)
+bool typed_withhold(bool withholds)
 {
+	const bool before = is_withheld;
 	is_withheld = withholds;
+	return before;
 }
 
 struct texts *typed_open(const char *home)
@@ -182,6 +184,15 @@ bool typed_has_code(struct span entry)
 	return next_code(&entry, code);
 }
 
+int typed_pick_code(struct texts *from, const char *code, struct texts **to)
+{
+	const struct text_row *one = texts_find(from, code);
+	const struct text_row *picked = one && *to ? texts_find(*to, code) : NULL;
+	return one && (!picked || strcmp(picked->text, one->text) != 0)
+		       ? typed_add(to, code, one->text)
+		       : 0;
+}
+
 int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
 	       struct texts **to)
 {
@@ -192,12 +203,8 @@ int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
 		hex_write(id, e->id.data, EVENT_ID_SIZE);
 	for (one = *id ? texts_find(from, id) : NULL; rc == 0 && one; one = one->next)
 		rc = typed_add(to, id, one->text);
-	while (rc == 0 && next_code(&entry, code)) {
-		one = texts_find(from, code);
-		const struct text_row *picked = one && *to ? texts_find(*to, code) : NULL;
-		if (one && (!picked || strcmp(picked->text, one->text)))
-			rc = typed_add(to, code, one->text);
-	}
+	while (rc == 0 && next_code(&entry, code))
+		rc = typed_pick_code(from, code, to);
 	return rc;
 }
 
@@ -272,6 +279,18 @@ static const char *code_of_lot(struct texts *t, const char *lot)
 {
 	const struct text_row *row = t ? texts_find_codes(t, lot) : NULL;
 	return row ? row->key : NULL;
+}
+
+const char *typed_code(const char *home, const char *text, char room[TEXT_MAX + 1])
+{
+	struct texts *t = text ? typed_open(home) : NULL;
+	const char *code = code_of_lot(t, text);
+	if (code) {
+		snprintf(room, TEXT_MAX + 1, "%s", code);
+		text = room;
+	}
+	typed_close(t);
+	return text;
 }
 
 const char *typed_lot(const char *home, const char *lot, char room[TEXT_MAX + 1])

@@ -482,12 +482,13 @@ static int finish_event(struct buffer *out, size_t start, const struct defaults 
 	Trac__Event *e = event_checked(bytes, by->now_ms, f);
 	if (!e)
 		return -1;
+	const int rc = by->is_copy ? 0 : event_check_mode(e, f);
 	if (event_mark_unstated(e, &storage)) {
 		out->used = start;
 		pack(e, out);
 	}
 	unpack_free(e);
-	return out->failed ? -1 : 0;
+	return out->failed ? -1 : rc;
 }
 
 /* Names the field that makes an event too long for its buffer, if there is one. */

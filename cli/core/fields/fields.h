@@ -102,6 +102,7 @@ struct defaults {
 	bool date_needed;          /* refuse an event without date; else its date is now_ms */
 	bool keeps_hidden;         /* See draft_keep_hidden(). */
 	bool needs_details;        /* An event that lacks a detail is refused. */
+	bool is_copy;              /* The event comes from a log, so it may lack a mode. */
 	uint8_t id[EVENT_ID_SIZE]; /* id of the event */
 	unsigned given;            /* Given bits (control.proto), set by given_id_resolve() */
 	const struct coder *coder; /* NULL: the event is only tried, and names nobody */

@@ -100,7 +100,7 @@ int remarks_add(const char *home, const struct remark *more, unsigned count, str
 	return rc;
 }
 
-static int remarks_remove(const char *home, const struct remark *gone, struct fault *f)
+int remarks_remove(const char *home, const struct remark *gone, struct fault *f)
 {
 	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
 	const int rc = db ? notes_remove(db, gone->ident, gone->text, f) : -1;

@@ -6,8 +6,8 @@
 
 /*
  * Makes one line of the text, in place. Each tab and each line break becomes a space, and the
- * spaces at both ends are then removed. Any other control character, and any byte that is not
- * UTF-8, is refused with the name of the field.
+ * spaces at both ends are then removed. Direction controls, such as U+202E, are dropped. Any other
+ * control character, and any byte that is not UTF-8, is refused with the name of the field.
  *
  * A text without control characters stays exactly as it is, because the ids of imported events and
  * the comparison of a retry depend on it.

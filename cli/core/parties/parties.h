@@ -99,7 +99,9 @@ void parties_clear_recipients(struct recipient_records *r);
  * log. */
 int parties_read_hand_over(const char *home, const Trac__Event *logged, Trac__Event **out,
 			   struct fault *f);
-/* The same for any event of this workshop, by its id. */
+/* Returns the mode of a hand-over, also if it is not in the log; 0 if it cannot be read. */
+Trac__Mode parties_read_mode(const char *home, const Trac__Event *hand_over);
+/* Like parties_read_hand_over(), for any event of this workshop, by its id. */
 int parties_read_record(const char *home, ProtobufCBinaryData id, Trac__Event **out,
 			struct fault *f);
 /* These return the recipient's name, or NULL if `typed` is NULL or has no name. For an erased name,

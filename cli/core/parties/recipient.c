@@ -82,6 +82,17 @@ int parties_read_hand_over(const char *home, const Trac__Event *logged, Trac__Ev
 		       : 0;
 }
 
+Trac__Mode parties_read_mode(const char *home, const Trac__Event *hand_over)
+{
+	Trac__Event *typed = NULL;
+	struct fault ignored;
+	if (!hand_over->made_available->has_mode && hand_over->has_kept)
+		parties_read_hand_over(home, hand_over, &typed, &ignored);
+	const Trac__Mode mode = (typed ? typed : hand_over)->made_available->mode;
+	unpack_free(typed);
+	return mode;
+}
+
 const char *parties_recipient_name(const Trac__Event *typed)
 {
 	const char *name = typed ? recipient_name(typed) : NULL;

@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "cli/core/client/client.h"
+#include "cli/core/privacy/privacy.h"
 #include "proto/tree/tree.h"
 
 /* --- files --- */
@@ -33,6 +34,7 @@ struct erase_files {
 	unsigned copies;               /* old copies of private data that have the name */
 	json_t *texts;                 /* owned; {place: {text: true}}; a place is a message id */
 	json_t *recipients;            /* owned; [{"event": id, "name"}] */
+	json_t *notes;                 /* owned; see erase_notes_find() */
 	struct buffer readers;         /* members who may have fetched one of them: " alpha beta" */
 };
 
@@ -51,6 +53,17 @@ unsigned erase_copies(const char *home, const char *name, bool cut);
 int erase_find_spellings(const char *home, const char *code, json_t *out, struct fault *f);
 
 json_t *erase_preview_json(const Trac__EraseReply *events, const struct erase_files *e);
+
+/* --- notes on the person's devices --- */
+
+/* Fills `notes` with [{"device", "identifier", "text", "id", "deleted"}]. The personal ones are
+ * marked as deleted. */
+int erase_notes_find(struct erase_files *e, struct fault *f);
+/* Lets the user decide on each note, or else explains what happens to it. */
+void erase_notes_offer(struct erase_files *e, const struct erase_request *q);
+int erase_notes_delete(const struct erase_files *e, struct fault *f);
+/* Returns a new list of {"device", "text", "deleted"}. */
+json_t *erase_notes_json(const struct erase_files *e);
 
 /* --- other members --- */
 

@@ -237,6 +237,8 @@ static int look_requests(struct erase_files *e, bool cut, struct fault *f)
 		rc = request_verify_devices(e->home, all.at, all.count, f);
 	for (unsigned i = 0; rc == 0 && i < all.count; i++) {
 		struct request *r = &all.at[i];
+		if (!cut && *r->text[REQUEST_NOTE])
+			add_text(e, N_("note of a request (deleted)"), r->text[REQUEST_NOTE]);
 		if (r->last.state >= REQUEST_WITH_PARTNER || !household_loses_name(r, e->name))
 			continue;
 		if (!cut)
@@ -255,6 +257,8 @@ static int add_met_request(struct erase_files *e, const Trac__Event *event, stru
 	struct private_db *db = private_open(e->home, PRIVATE_READ, f);
 	const int found = db ? household_find_met(db, event->id.data, &r, f) : -1;
 	private_close(db);
+	if (found > 0 && *r.text[REQUEST_NOTE])
+		add_text(e, N_("note of a request (deleted)"), r.text[REQUEST_NOTE]);
 	if (found > 0 && *r.text[REQUEST_PERSON] && !name_occurs(r.text[REQUEST_PERSON], e->name))
 		add_text(e, N_("request for equipment"), r.text[REQUEST_PERSON]);
 	return found < 0 ? -1 : 0;
@@ -332,6 +336,11 @@ static int look_address_book(struct erase_files *e, bool cut, struct fault *f)
 	return rc;
 }
 
+static int look_notes(struct erase_files *e, bool cut, struct fault *f)
+{
+	return cut ? erase_notes_delete(e, f) : erase_notes_find(e, f);
+}
+
 static int look_copies(struct erase_files *e, bool cut, struct fault *f)
 {
 	const unsigned count = erase_copies(e->home, e->name, cut);
@@ -379,6 +388,7 @@ static const struct {
 } places[] = {
 	{ "attachments/*", look_attachments },
 	{ "bench/damaged/*", look_copies },
+	{ "bench/private.db", look_notes },
 	{ "bench/private.db", look_address_book },
 	{ "bench/private.db", look_requests },
 	{ "bench/private.db", look_recipients },
@@ -411,6 +421,7 @@ int erase_files_find(struct erase_files *e, struct fault *f)
 	buffer_init(&e->readers, READERS_BYTES_MAX);
 	e->texts = json_object();
 	e->recipients = json_array();
+	e->notes = json_array();
 	if (look_everywhere(e, false, f) < 0)
 		return -1;
 	e->places = e->places ? e->places : e->copies;
@@ -429,6 +440,7 @@ void erase_files_clear(struct erase_files *e)
 	buffer_clear(&e->readers);
 	json_decref(e->texts);
 	json_decref(e->recipients);
+	json_decref(e->notes);
 	free(e->kept);
 	*e = (struct erase_files){ 0 };
 }

@@ -24,5 +24,6 @@ json_t *erase_preview_json(const Trac__EraseReply *events, const struct erase_fi
 	{
 		json_object_foreach(texts, text, unused) add_match(matches, e->name, place, text);
 	}
-	return json_pack("{s:o, s:O}", "matches", matches, "recipients", e->recipients);
+	return json_pack("{s:o, s:O, s:o}", "matches", matches, "recipients", e->recipients,
+			 "notes", erase_notes_json(e));
 }

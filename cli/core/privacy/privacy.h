@@ -56,12 +56,22 @@ void personal_data_clear(struct personal_data *d);
 
 /* --- erasing a name --- */
 
+/* A note on a device that the person has given, received or requested. */
+struct offered_note {
+	const char *device, *text;
+	int64_t id;
+	bool is_personal; /* It has a word of the name, a telephone number or an e-mail address. */
+};
+
 struct erase_request {
 	const char *home, *name;
 	char **reference; /* the events to change; none selects all that contain the name */
 	unsigned reference_count;
 	bool with_address_book; /* The entries that contain the name are removed too. */
 	bool shows_progress;
+	/* Returns true to delete the note. If it is NULL, the personal notes are deleted. */
+	bool (*choose_note)(void *context, const struct offered_note *note);
+	void *context;
 	/* Called before the first change, unless it is NULL. Its failure cancels the erasure. */
 	int (*confirm)(struct fault *f);
 };

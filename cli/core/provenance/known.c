@@ -8,6 +8,7 @@
 #include "proto/device/device.h"
 #include "proto/history/history.h"
 #include "proto/ident/ident.h"
+#include "proto/redaction/serial_code.h"
 #include "proto/wire/unpack.h"
 
 /* So many identifiers that look the same are looked up. */
@@ -85,7 +86,7 @@ bool life_has_other(const struct life *l, Trac__IdentifierKind kind, const char 
 	for (unsigned k = 0; k < l->ident_count; k++) {
 		if (l->ident[k].kind == kind && !strcmp(l->ident[k].value, own.value))
 			return false;
-		any |= l->ident[k].kind == kind;
+		any |= l->ident[k].kind == kind && !ident_is_hidden_number(&l->ident[k]);
 	}
 	return any && *value;
 }

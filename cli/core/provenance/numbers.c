@@ -95,7 +95,8 @@ int numbers_check(const char *home, char *const *number, unsigned count, number_
 			.count = count - done < most ? count - done : most,
 		};
 		struct query k;
-		rc = query_run(&k, &q, f);
+		/* The price cap needs the private details. */
+		rc = query_run(&k, &q, f) < 0 ? -1 : query_complete(&k, true, f);
 		const bool is_retried = rc == 0 && k.view.bundle.message->cut && q.count > 1;
 		most = is_retried ? q.count / 2 : most;
 		for (unsigned i = 0; rc == 0 && !is_retried && i < q.count; i++)

@@ -221,7 +221,8 @@ static int rank(const struct ident *i)
 		return 8 + 2 * i->strength + !alias_read(i->value, &code);
 	if (i->kind == TRAC__IDENTIFIER_KIND__LABEL)
 		return 5 + i->strength;
-	return i->strength;
+	return 2 * (int)i->strength
+	       + (i->kind != TRAC__IDENTIFIER_KIND__ASSET_TAG || !alias_read(i->value, &code));
 }
 
 int life_ident(const struct life *l)

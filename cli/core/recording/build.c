@@ -51,6 +51,7 @@ static Trac__Event *make_event(struct batch *b, const struct fields *l, struct d
 	Trac__Event *e = NULL;
 	d.coder = &(const struct coder){ code_person, b };
 	d.now_ms = household_next_ms(b, l, d.now_ms);
+	d.is_copy |= b->options.is_correction;
 	d.needs_details |= b->options.strictness == REFUSES_NOTICES;
 	if (fields_event(l, &d, &bytes, b->queue->id[b->count], f) == 0)
 		e = event_open((struct span){ bytes.data, bytes.used }, f);

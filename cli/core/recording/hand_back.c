@@ -48,8 +48,12 @@ int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
 										       : &unknown;
 	const int type = b->recipient_type ? b->recipient_type : TRAC__RECIPIENT_TYPE__FINAL_USER;
 	const int public = logged->public_ ? logged->public_ : TRAC__PUBLIC__PUBLIC_NOT_KNOWN;
+	const bool is_lent = b->mode == TRAC__MODE__LOAN || b->mode == TRAC__MODE__RENTAL;
+	const Trac__MadeAvailable *terms = is_lent || type != TRAC__RECIPIENT_TYPE__FINAL_USER
+						   ? b
+						   : logged;
 	const char *const value[REQUIRED] = {
-		word_of(&trac__mode__descriptor, b->mode, false),
+		word_of(&trac__mode__descriptor, terms->mode, false),
 		word_of(&trac__recipient_type__descriptor, type, false),
 		word_of(&trac__public__descriptor, public, false),
 		logged->department ? logged->department : here,
@@ -59,10 +63,10 @@ int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
 		    && fields_add(event, required[i], value[i], f) < 0)
 			return -1;
 	}
-	if (!b->has_price_cents || !is_sale(event) || fields_value(event, "price_cents"))
+	if (!terms->has_price_cents || !is_sale(event) || fields_value(event, "price_cents"))
 		return 0;
 	char price[16];
-	snprintf(price, sizeof price, "%u", (unsigned)b->price_cents);
+	snprintf(price, sizeof price, "%u", (unsigned)terms->price_cents);
 	return fields_add(event, "price_cents", price, f);
 }
 

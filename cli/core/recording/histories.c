@@ -58,8 +58,45 @@ void batch_expect(struct batch *b, const char *identifier)
 		json_object_set_new(b->queue->expected, key, json_string(identifier));
 }
 
+/* Hubs know an inventory number only as a code, so it is not sent if its device has another one. */
+static void withhold(struct batch *b, const char *number)
+{
+	char key[TEXT_MAX + 1];
+	ident_query(number, key);
+	json_object_set_new_nocheck(b->queue->withheld, key, json_true());
+}
+
+static bool is_withheld(const struct batch *b, const char *identifier)
+{
+	char key[TEXT_MAX + 1];
+	if (json_object_size(b->queue->withheld) == 0)
+		return false;
+	ident_query(identifier, key);
+	return json_object_get(b->queue->withheld, key) != NULL;
+}
+
+static void withhold_ident(void *batch, const struct ident *id)
+{
+	if (id->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG)
+		withhold(batch, id->value);
+}
+
+static void withhold_of_event(struct batch *b, const Trac__Event *e)
+{
+	for (size_t i = 0; i < e->n_device; i++) {
+		if (e->device[i]->kind != TRAC__IDENTIFIER_KIND__ASSET_TAG) {
+			event_idents(e, withhold_ident, b);
+			return;
+		}
+	}
+}
+
 void batch_expect_fields(struct batch *b, const struct fields *l)
 {
+	const char *number = fields_value(l, "asset_tag");
+	if (b->queue && number && strlen(number) <= TEXT_MAX
+	    && (fields_value(l, "serial") || fields_value(l, "imei")))
+		withhold(b, number);
 	for (const struct field *one = l->at; one < l->at + l->count; one++) {
 		if (word_value(&trac__identifier_kind__descriptor, one->name) > 0
 		    || !strcmp(one->name, "device") || !strcmp(one->name, "medium.serial"))
@@ -91,10 +128,11 @@ static void add_identifier(struct question *q, const char *identifier)
 	const struct event_set *set = &q->batch->queue->events;
 	json_t *expected = q->batch->queue->expected;
 	char key[TEXT_MAX + 1];
-	if (event_set_has_asked(set, identifier, q->asks_hubs))
+	const bool asks_hubs = q->asks_hubs && !is_withheld(q->batch, identifier);
+	if (event_set_has_asked(set, identifier, asks_hubs))
 		return;
 	json_array_append_new(q->identifiers, json_string(identifier));
-	if (!q->asks_hubs || event_set_has_asked_hubs(set, identifier))
+	if (!asks_hubs || event_set_has_asked_hubs(set, identifier))
 		return;
 	ident_query(identifier, key);
 	for (void *at = json_object_iter_at(expected, key);
@@ -112,10 +150,17 @@ static int ask(struct question *q, struct fault *f)
 {
 	const size_t count = json_array_size(q->identifiers);
 	char **list = calloc(count + 1, sizeof *list);
-	for (size_t i = 0; i < count; i++)
-		list[i] = (char *)json_string_value(json_array_get(q->identifiers, i));
-	const int rc = event_set_look_up(&q->batch->queue->events, &q->batch->client, list,
-					 (unsigned)count, q->asks_hubs, f);
+	int rc = 0;
+	for (int asks_hubs = 0; rc == 0 && asks_hubs <= q->asks_hubs; asks_hubs++) {
+		unsigned listed = 0;
+		for (size_t i = 0; i < count; i++) {
+			const char *text = json_string_value(json_array_get(q->identifiers, i));
+			if (asks_hubs == (q->asks_hubs && !is_withheld(q->batch, text)))
+				list[listed++] = (char *)text;
+		}
+		rc = event_set_look_up(&q->batch->queue->events, &q->batch->client, list, listed,
+				       asks_hubs, f);
+	}
 	free((void *)list);
 	json_decref(q->identifiers);
 	return rc;
@@ -129,8 +174,10 @@ int histories_read(struct batch *b, const char *identifier, bool asks_hubs, stru
 		add_identifier(&q, identifier);
 	/* Only a send must have asked the hubs about every waiting event. */
 	for (unsigned i = identifier ? queue->looked_up : 0; i < b->count; i++) {
-		if (kind_is_judged(queue->event[i].kind))
-			event_idents(queue->event[i].event, add_of_event, &q);
+		if (!kind_is_judged(queue->event[i].kind))
+			continue;
+		withhold_of_event(b, queue->event[i].event);
+		event_idents(queue->event[i].event, add_of_event, &q);
 	}
 	const int rc = ask(&q, f);
 	queue->looked_up = rc < 0 ? 0 : b->count;
@@ -155,6 +202,7 @@ int histories_add_waiting(struct batch *b, unsigned count, struct fault *f)
 	struct batch_queue *q = b->queue;
 	for (unsigned i = q->events.unsent_count - q->first_unsent; i < count; i++) {
 		if (resolve_device(b, &q->event[i], f) < 0
+		    || share_inventory_number(b, &q->event[i], f) < 0
 		    || event_set_add_unsent(&q->events, q->event[i].event, b->member, f) < 0)
 			return -1;
 		if (q->event[i].is_refused)

@@ -41,6 +41,7 @@ struct batch_queue {
 	uint32_t first_unsent;   /* the number of the first waiting event in that set */
 	unsigned looked_up;      /* The set has the histories of this many waiting events. */
 	json_t *expected;        /* the announced identifiers, as the keys of an object */
+	json_t *withheld;        /* likewise, the inventory numbers that hubs are not asked about */
 	json_t *references;      /* the announced citations, each with its id once that is known */
 	json_t *dependencies;    /* see batch_depend_on() */
 	uint64_t size_read;      /* the size of the log before the histories were read */
@@ -115,6 +116,12 @@ bool lookup_is_unavailable(const struct batch *b, const struct fault *f);
 char *event_lookup_key(const Trac__Event *e);
 /* Gives a waiting event the identifiers of the device that its only identifier finds. */
 int resolve_device(struct batch *b, struct queued_event *one, struct fault *f);
+
+/* --- shared_number.c --- */
+
+/* Adds the shared code of its inventory number to an event that moves a device between workshops,
+ * if the device has no serial number or IMEI. */
+int share_inventory_number(struct batch *b, struct queued_event *one, struct fault *f);
 
 /* --- lock.c --- */
 

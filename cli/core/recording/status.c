@@ -76,8 +76,9 @@ bool status_fits_return(const struct device_status *s, Trac__ReturnReason reason
 		return false;
 	if (s->state == STATE_LOST)
 		return reason == TRAC__RETURN_REASON__FOUND;
-	/* The mode is unknown with keep_prices, and for a device that left before the records. */
-	const bool may_be_any = !is_away || !s->mode;
+	/* The log shows every loan to a final user, but not whether a household has paid. */
+	const bool is_unknown = !is_away || !s->mode;
+	const bool is_owned = is_away && s->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER;
 	switch ((unsigned)reason) {
 	case TRAC__RETURN_REASON__FOUND:
 		return !is_away;
@@ -86,9 +87,9 @@ bool status_fits_return(const struct device_status *s, Trac__ReturnReason reason
 	case TRAC__RETURN_REASON__DONATED_BACK:
 		return !has_partner && !is_lent;
 	case TRAC__RETURN_REASON__LOAN_ENDED:
-		return may_be_any || is_lent;
+		return is_lent || (is_unknown && !is_owned);
 	case TRAC__RETURN_REASON__REFUNDED:
-		return may_be_any || mode_is_sale(s->mode);
+		return is_unknown || mode_is_sale(s->mode);
 	default:
 		return true;
 	}

@@ -80,6 +80,13 @@ static int read_settings(const struct context *c, const struct arguments *a, str
 	}
 	if (settings_read(s, c->home, f) < 0)
 		return -1;
+	if (s->role == TRAC__ROLE__AUTHORITY && !*s->standalone) {
+		fault_set(
+			f, FAULT_CONFIG,
+			"the API does not run on the authority, because a flaw in it would expose "
+			"the whole network. Run it on a workshop or a hub");
+		return -1;
+	}
 	const char *listen = given(a, "listen");
 	if (listen || *s->api.listen)
 		return api_address_parse(address, listen ? listen : s->api.listen, f);

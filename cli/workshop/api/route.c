@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/output/typed_text.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "store/private/db.h"
@@ -135,6 +136,16 @@ static bool is_list(const json_t *value)
 	return json_is_array(value) && count == json_array_size(value);
 }
 
+/* The text has passed is_text(), so cleaning it cannot fail. */
+static json_t *cleaned(const json_t *value)
+{
+	char text[MEMBER_TEXT_MAX + 1];
+	struct fault ignored;
+	snprintf(text, sizeof text, "%s", json_string_value(value));
+	typed_text_clean("", text, &ignored);
+	return json_string(text);
+}
+
 static int read_member(struct api_call *call, const char *name, json_t *value)
 {
 	const struct api_parameter *p = find_parameter(call->route->member, name);
@@ -157,6 +168,7 @@ static int read_member(struct api_call *call, const char *name, json_t *value)
 				  MEMBER_TEXT_MAX);
 	json_t *kept = p->type == API_NUMBER    ? json_sprintf("%u", (unsigned)n)
 		       : p->type == API_BOOLEAN ? json_string("")
+		       : p->type == API_TEXT    ? cleaned(value)
 						: json_incref(value);
 	if (json_object_set_new(call->members, name, kept) < 0)
 		return api_reject(call, 500, NULL, "The node is out of memory.");

@@ -66,6 +66,7 @@ static int make_certificate(struct api_call *call, const struct choice_request *
 		.french = french,
 		.name = api_member(call, "name"),
 		.stock = api_member(call, "stock"),
+		.confirm = api_member(call, "confirm"),
 		.with_annex = api_member(call, "annex"),
 		.accepts_no_hub = api_member(call, "here"),
 	};
@@ -94,6 +95,9 @@ static const struct api_parameter certificate_member[] = {
 	{ "stock", API_NUMBER, 1, 100000000, 0,
 	  "The retired devices that a public donor had on 1 January, for the reuse rate." },
 	{ "annex", API_BOOLEAN, .description = "true: add the wipes of each device." },
+	{ "confirm", API_TEXT,
+	  .description = "same_person: the gifts under this private donor's name, of several days "
+			 "or places, are all from one person." },
 	{ "here", API_BOOLEAN,
 	  .description = "true: if no hub answers, do not answer 503, but warn in the certificate "
 			 "that events may be missing." },

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/contacts/contacts.h"
 #include "cli/core/fields/period.h"
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/json.h"
@@ -15,6 +16,7 @@
 #include "cli/workshop/api/route.h"
 #include "proto/event/event.h"
 #include "proto/history/history.h"
+#include "proto/indicators/indicators.h"
 #include "proto/tree/tree.h"
 
 #define KEY_BYTES 16
@@ -119,7 +121,25 @@ static const char *text_of(const json_t *row, const char *key)
 	return text ? text : "";
 }
 
+static bool may_read_names(const struct api_call *call)
+{
+	return call->token.scopes & TOKEN_NAMES;
+}
+
 /* --- devices --- */
+
+/* An unknown name is refused like that of a person, so that the answer reveals no donor. */
+static int check_donor(struct api_call *call)
+{
+	const char *name = api_text(call, "donor");
+	struct donor donor;
+	struct fault ignored;
+	if (!name || may_read_names(call)
+	    || (donor_find(call->context->home, name, &donor, &ignored) == 0 && *donor.number))
+		return 0;
+	return api_reject(call, 403, "donor",
+			  "A donor without a SIRET, SIREN or RNA needs the scope names.");
+}
 
 static int respond_stock(struct api_call *call, const struct stock *s, struct fault *f)
 {
@@ -175,11 +195,11 @@ static int handle_devices(struct api_call *call, struct fault *f)
 	struct stock_query q = {
 		.filters = &filters.request,
 		.most = api_number(call, "limit"),
-		.codes = true,
+		.codes = !may_read_names(call),
 		.after.size = after ? strlen(after) / 2 : 0,
 	};
 	struct stock s;
-	if (read_filters(call, &filters, f) < 0)
+	if (check_donor(call) < 0 || read_filters(call, &filters, f) < 0)
 		return -1;
 	/* The cursor of these orders would contain a name or another private text. */
 	if (filters.request.order >= TRAC__DEVICE_ORDER__ORDER_SHELF)
@@ -311,6 +331,45 @@ const struct api_route api_route_alarms = {
 
 /* --- indicators --- */
 
+static bool is_grouped_by(const struct indicator_table *t, Trac__GroupBy by)
+{
+	for (unsigned i = 0; i < t->asked.dimension_count; i++) {
+		if (t->asked.dimension[i]->by == by)
+			return true;
+	}
+	return false;
+}
+
+static bool is_private(const struct indicator_table *t, const char *id)
+{
+	const struct figure *g = figure_find(id);
+	return g && figure_reveals_households(g, is_grouped_by(t, TRAC__GROUP_BY__BY_PARTY));
+}
+
+static int check_households(struct api_call *call, const struct indicator_table *t)
+{
+	const char *field = t->request.destination ? "destination" : NULL;
+	if (is_grouped_by(t, TRAC__GROUP_BY__BY_PUBLIC)
+	    || is_grouped_by(t, TRAC__GROUP_BY__BY_DESTINATION))
+		field = "by";
+	for (size_t i = 0; i < t->message.n_figure; i++) {
+		if (is_private(t, t->message.figure[i]))
+			field = "id";
+	}
+	if (!field || may_read_names(call))
+		return 0;
+	return api_reject(call, 403, field, "Indicators about households need the scope names.");
+}
+
+static void omit_households(const struct indicator_table *t, json_t *document)
+{
+	json_t *rows = json_object_get(document, "figures");
+	for (size_t i = json_array_size(rows); i-- > 0;) {
+		if (is_private(t, text_of(json_array_get(rows, i), "id")))
+			json_array_remove(rows, i);
+	}
+}
+
 /* Splits `ids`, which is NULL or a comma-separated list, in place. */
 static json_t *query_indicators(struct api_call *call, char *ids, struct fault *f)
 {
@@ -332,8 +391,11 @@ static json_t *query_indicators(struct api_call *call, char *ids, struct fault *
 	struct indicator_table t;
 	for (; ids; q.name_count++)
 		names[q.name_count] = strsep(&ids, q.name_count < FIGURES_MAX ? "," : "");
-	const int rc = indicators_prepare(&t, &q, f) < 0 ? -1 : indicators_query(&t, f);
+	const bool is_valid = indicators_prepare(&t, &q, f) == 0 && check_households(call, &t) == 0;
+	const int rc = is_valid ? indicators_query(&t, f) : -1;
 	json_t *document = rc == 0 ? indicators_json(&t) : NULL;
+	if (!may_read_names(call))
+		omit_households(&t, document);
 	const char *refused = t.asked.refused;
 	if (refused)
 		api_reject(call, 400, strcmp(refused, "names") ? refused : "id", "%s", f->text);

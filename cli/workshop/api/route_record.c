@@ -273,7 +273,7 @@ static const struct api_parameter parameter[] = {
 	{ "strict", API_BOOLEAN,
 	  .description = "true: record nothing, and answer 422, if a new event has a warning." },
 	{ "no_names", API_BOOLEAN,
-	  .description = "true: no inventory number or product name contains the name of a "
+	  .description = "true: no label, lot or product name contains the name of a "
 			 "person, so other members may see them, as with trac record --no-names." },
 	{ 0 },
 };

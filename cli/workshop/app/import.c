@@ -496,9 +496,6 @@ static void show_totals(struct visit *v, const struct task *t, const json_t *j)
 	show_left(v, t, number_in(j, "undone"),
 		  _("events skipped because they were undone: %s"), "again",
 		  _("Record them after all"));
-	import_total(v, number_in(j, "maybe_names"),
-		     _("%s of the inventory numbers may contain people's names, so they are "
-		       "hidden: other members of the network see codes instead"));
 	import_total(v, number_in(j, "types_corrected"), _("devices whose type is corrected: %s"));
 	import_total(v, number_in(j, "repeated"), _("%s identical rows were counted once"));
 	import_total(v, number_in(j, "passed_over"),

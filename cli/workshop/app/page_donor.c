@@ -103,6 +103,8 @@ static void write_certificate(struct visit *v, const struct donations *d)
 	form_about(v, "/print/proof", FORM_ONE, "donor",
 		   by_number ? d->donor.number : donor_title(&d->donor));
 	form_hidden(v, "year", year);
+	if (d->donor.type == TRAC__DONOR_TYPE__INDIVIDUAL && d->count > 1)
+		form_check(v, "same_person", _("All gifts under this name are from one person"));
 	html(v, "<button class=\"primary\"" ICON("file-earmark-check") ">");
 	html(v, _("Create the certificate for %s"), year);
 	html(v, "</button></form>");

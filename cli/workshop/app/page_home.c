@@ -153,7 +153,9 @@ static int write_alarms(struct visit *v, struct fault *f)
 {
 	struct query k;
 	unsigned shown = 0;
-	const int rc = alarms_ask_own(&k, v->web->c->home, SHOWN_MAX, f);
+	const int rc = alarms_ask_own(&k, v->web->c->home, SHOWN_MAX, f) < 0
+			       ? -1
+			       : query_complete(&k, true, f);
 	const struct brief b = { .view = &k.view, .french = v->page.french };
 	for (unsigned i = rc == 0 ? k.view.parts.alarm_count : 0; i-- > 0 && shown < SHOWN_MAX;) {
 		const struct alarm *a = &k.view.parts.alarm[i];

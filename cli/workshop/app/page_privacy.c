@@ -2,9 +2,12 @@
  * first what would change is shown, then a button does it. */
 #include "cli/workshop/web/web.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/core/inventory/inventory.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
 #include "cli/core/privacy/privacy.h"
@@ -26,11 +29,56 @@ static int await_button(struct fault *f)
 	return fault_set(f, FAULT_USAGE, "not confirmed: nothing was changed");
 }
 
+#define NOTE_FIELD_SIZE 32
+
+static const char *note_field(const struct offered_note *note, char out[NOTE_FIELD_SIZE])
+{
+	snprintf(out, NOTE_FIELD_SIZE, "note%" PRId64, note->id);
+	return out;
+}
+
+/* Lists the note for the form that confirms the erasure. */
+static bool list_note(void *notes, const struct offered_note *note)
+{
+	char field[NOTE_FIELD_SIZE];
+	json_array_append_new(notes, json_pack("{s:s, s:s, s:s, s:b}", "field",
+					       note_field(note, field), "device", note->device,
+					       "text", note->text, "personal", note->is_personal));
+	return false;
+}
+
+static void write_notes(struct visit *v, const json_t *notes)
+{
+	if (json_array_size(notes) == 0)
+		return;
+	form_hidden(v, "offered", "1");
+	html(v, "<p>%s</p>\n", _("These notes are on the person's devices. Tick those to delete."));
+	for (size_t i = 0; i < json_array_size(notes); i++) {
+		const json_t *note = json_array_get(notes, i);
+		html(v, "<label class=\"check\"><input type=\"checkbox\" name=\"%s\" value=\"1\"%s> ",
+		     text_in(note, "field"),
+		     json_is_true(json_object_get(note, "personal")) ? " checked" : "");
+		html_text(&v->page, text_in(note, "device"));
+		html(v, "%s", _(": "));
+		html_text(&v->page, text_in(note, "text"));
+		html(v, "</label>\n");
+	}
+}
+
+static bool is_ticked(void *visit, const struct offered_note *note)
+{
+	char field[NOTE_FIELD_SIZE];
+	return *visit_arg(visit, "offered") ? *visit_arg(visit, note_field(note, field))
+					    : note->is_personal;
+}
+
 static void erase(struct visit *v, const char *name)
 {
 	const bool yes = *visit_arg(v, "yes");
+	json_t *notes = json_array();
 	const struct erase_request q = {
 		.home = v->web->c->home, .name = name, .with_address_book = true,
+		.choose_note = yes ? is_ticked : list_note, .context = yes ? (void *)v : notes,
 		.confirm = yes ? NULL : await_button,
 	};
 	struct buffer *text = text_new();
@@ -45,13 +93,15 @@ static void erase(struct visit *v, const char *name)
 	html(v, "<div class=\"card prose\">\n");
 	frame_lines(v, (char *)text_end(text));
 	if (rc < 0 && !yes && f.code == FAULT_USAGE) {
-		form_about(v, "/privacy/erase", "", "name", name);
+		form_about(v, "/privacy/erase", " class=\"stack\"", "name", name);
+		write_notes(v, notes);
 		html(v, "<button class=\"primary\" data-records name=\"yes\" value=\"1\">%s</button>\n</form>\n",
 			_("Remove the name everywhere (cannot be undone)"));
 	} else if (rc < 0) {
 		frame_fault(v, &f);
 	}
 	html(v, "</div>\n");
+	json_decref(notes);
 }
 
 static int web_erase(struct visit *v, struct fault *f)

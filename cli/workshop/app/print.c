@@ -333,8 +333,6 @@ static void show_proof(struct visit *v, const struct task *t, const json_t *j)
 				  "Devices arrived with serial numbers other than those that their "
 				  "donor announced. Compare the numbers",
 				  others));
-	if (json_is_true(json_object_get(j, "may_join_namesakes")))
-		ui_note(v, UI_WARN, "", certificate_namesakes_advice());
 	if (json_is_true(json_object_get(j, "compressed")))
 		html(v, "<p>%s</p>\n", certificate_compression_note());
 	if (json_is_true(json_object_get(j, "lacks_reuse_section")))
@@ -396,6 +394,7 @@ static int make_proof(struct visit *v, struct fault *f)
 		.logo = filled(v, "logo") ? logo : NULL,
 		.with_annex = filled(v, "annex"), .with_workbook = filled(v, "xlsx"),
 		.accepts_unsigned = filled(v, "pending"),
+		.confirm = filled(v, CERTIFICATE_SAME_PERSON) ? CERTIFICATE_SAME_PERSON : NULL,
 	};
 	if (make_folder(v, folder, list, f) < 0)
 		return -1;
@@ -420,6 +419,7 @@ static void ask_proof(struct visit *v)
 	ask(v, "lot", _("or a lot"), "");
 	html(v, "</div>\n");
 	ask(v, "name", _("Donor's name to print"), "");
+	form_check(v, CERTIFICATE_SAME_PERSON, _("All gifts under this name are from one person"));
 	html(v, "<details><summary>%s</summary>\n<div class=\"stack\">\n", _("More options"));
 	html(v, "<label>%s <input type=\"file\" accept=\"image/*\" data-logo=\"%s\"></label>\n",
 		_("Logo of the workshop"), _("This file is not a picture that the browser can read. "

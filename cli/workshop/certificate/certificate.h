@@ -74,6 +74,9 @@ int choice_number(const char *name, const char *text, uint64_t least, uint64_t m
 
 /* --- Making a certificate (proof.c, result.c) --- */
 
+/* Confirms that the gifts that a private donor's name selects are from one person. */
+#define CERTIFICATE_SAME_PERSON "same_person"
+
 struct certificate_request {
 	const char *home;
 	struct choice_request devices;
@@ -81,6 +84,7 @@ struct certificate_request {
 	const char *stock;     /* the donor's retired devices on 1 January, for the reuse rate */
 	const char *logo;      /* the path of a PNG; by default, logo.png in `home` */
 	const char *directory; /* where to write the files, or NULL to write none */
+	const char *confirm;   /* CERTIFICATE_SAME_PERSON */
 	bool french;
 	bool with_annex, with_workbook, with_glpi, with_reports;
 	bool accepts_no_hub, accepts_unsigned;
@@ -110,7 +114,6 @@ struct certificate {
 	uint64_t stock;      /* 0 if it was not specified */
 	bool has_name, has_rate, embeds_bundle, is_compressed;
 	bool lacks_reuse_section;  /* A public donor's year had to be certified as a list. */
-	bool may_join_namesakes;   /* See certificate_namesakes_advice(). */
 	bool replaces;             /* Earlier files were overwritten. */
 	unsigned waiting;          /* the rows of the donor's lists that wait for review */
 	const char *waiting_names; /* the first of them */
@@ -126,7 +129,6 @@ int certificate_make(const struct certificate_request *r, struct certificate *ou
 void certificate_clear(struct certificate *c);
 /* Returns a new object with the keys of `trac certificate --json`. */
 json_t *certificate_json(const struct certificate *c);
-const char *certificate_namesakes_advice(void);
 const char *certificate_compression_note(void);
 /* Returns true if the device is only assumed to be one that was announced under another number. */
 bool certificate_assumes_pair(const struct donation *p, const struct donor_device *d);

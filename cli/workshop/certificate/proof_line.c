@@ -6,7 +6,7 @@
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
-#include "proto/redaction/erases.h"
+#include "proto/redaction/serial_code.h"
 
 const char *proof_text(struct buffer *b)
 {
@@ -75,6 +75,7 @@ unsigned proof_numbers(const struct donor_device *d, const struct life *l,
 	for (unsigned i = 0; i < l->ident_count && count < NUMBERS_MAX; i++) {
 		const struct ident *id = &l->ident[i];
 		if (id->kind != TRAC__IDENTIFIER_KIND__ASSET_TAG || id->junk
+		    || ident_is_hidden_number(id)
 		    || (scope && strcmp(scope, id->scope)))
 			continue;
 		scope = id->scope;

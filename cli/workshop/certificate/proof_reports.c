@@ -55,7 +55,7 @@ static int write_report(struct proof_work *w, struct client *c, const Trac__Even
 			 ending_of(&file));
 		/* a program wipes several disks at once, and writes one report */
 		const bool is_new = access(path, F_OK) < 0;
-		rc = file_write(path, (struct span){ file.data, file.used }, 0644, FILE_REPLACE, f);
+		rc = file_write(path, (struct span){ file.data, file.used }, 0600, FILE_REPLACE, f);
 		w->reports += is_new;
 	} else {
 		w->reports_left++;

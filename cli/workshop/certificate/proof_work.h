@@ -19,6 +19,7 @@ struct proof_work {
 	char pdf_path[4096], bundle_path[4096], book_path[4096], glpi_path[GLPI_FILES][4096];
 	bool keeps_other_lots;               /* in the bundle: proof_narrow() is not used */
 	bool lacks_other_years;              /* of its donor, so no hub can attest the bundle */
+	json_t *numbers;                     /* codes of inventory numbers to print, as keys */
 	bool replaces;                       /* files that were made before */
 	struct buffer bundle, compressed, pdf, note;
 	struct buffer book, glpi[GLPI_FILES]; /* empty unless asked for */
@@ -33,6 +34,13 @@ struct proof_work {
 int proof_make(struct proof_work *w, struct fault *f);
 /* Fills the query, with only the typed texts that the donor may read, and the proof. */
 int proof_look_up(struct proof_work *w, struct fault *f);
+/* Adds to `numbers` the codes of the inventory numbers that the proof's devices came with, if this
+ * workshop has their texts. Returns true if it added one. */
+bool proof_find_numbers(struct proof_work *w);
+/* Copies identifiers except inventory numbers, and returns their count. */
+size_t proof_omit_numbers(Trac__Identifier *const *all, size_t count, Trac__Identifier **out);
+/* Fails if the proof may join two private donors of one name, unless the user confirms it. */
+int proof_check_namesakes(const struct proof_work *w, struct fault *f);
 /* Appends the view's bundle without the events of other lots that have the same name, after which
  * the view can only be cleared. Returns false, and changes nothing, if there are no such events. */
 bool proof_narrow(struct view *v, const struct donation *p, struct buffer *out);

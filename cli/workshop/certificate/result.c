@@ -50,25 +50,6 @@ static bool lacks_reuse_section(const struct proof_work *w)
 	return w->choice.is_listed_by_name && w->proof.total.under_decree;
 }
 
-/* True if a private donor's year has gifts of several days. Only a name joins them. */
-static bool may_join_namesakes(const struct proof_work *w)
-{
-	const struct choice_request *r = &w->request->devices;
-	const struct life_line *line = receipt_find_donor(&w->proof);
-	int64_t first_ms, last_ms;
-	donor_arrival_period(&w->proof, &first_ms, &last_ms);
-	return r->donor && !r->lot && !r->receipt && !r->list && line
-	       && event_donor_type(line->input->event) == TRAC__DONOR_TYPE__INDIVIDUAL
-	       && first_ms / INT64_C(86400000) != last_ms / INT64_C(86400000);
-}
-
-const char *certificate_namesakes_advice(void)
-{
-	return _("These gifts of several days were selected by a name, which several people may "
-		 "have. Check that all are from one person. If not, create the certificate of each "
-		 "receipt instead.");
-}
-
 json_t *certificate_json(const struct certificate *c)
 {
 	const struct proof_work *w = c->work;
@@ -110,7 +91,6 @@ json_t *certificate_json(const struct certificate *c)
 	json_object_set_new(all, "replaces", json_boolean(w->replaces));
 	json_object_set_new(all, "compressed", json_boolean(c->is_compressed));
 	json_object_set_new(all, "lacks_reuse_section", json_boolean(lacks_reuse_section(w)));
-	json_object_set_new(all, "may_join_namesakes", json_boolean(c->may_join_namesakes));
 	reach_json(&w->query.view.reach, all);
 	json_object_set_new(all, "attestation", attested_json(&w->frame.attested));
 	json_object_update(all, more);
@@ -158,7 +138,6 @@ static void fill_result(struct proof_work *w, struct certificate *out)
 		.embeds_bundle = w->frame.embedded.size,
 		.is_compressed = w->frame.embedding == EMBEDDED_COMPRESSED,
 		.lacks_reuse_section = lacks_reuse_section(w),
-		.may_join_namesakes = may_join_namesakes(w),
 		.replaces = w->replaces,
 		.waiting = w->frame.waiting,
 		.waiting_names = w->waiting_names,
@@ -227,6 +206,7 @@ int certificate_make(const struct certificate_request *r, struct certificate *ou
 		return fault_set(f, FAULT_IO, "not enough memory");
 	w->request = r;
 	w->home = r->home;
+	w->numbers = json_object();
 	buffer_init(&w->bundle, BUNDLE_WIDE_BYTES_MAX);
 	buffer_init(&w->compressed, 2 * (size_t)BUNDLE_WIDE_BYTES_MAX);
 	buffer_init(&w->pdf, PDF_BYTES_MAX);
@@ -247,6 +227,7 @@ void certificate_clear(struct certificate *c)
 	struct proof_work *w = c->work;
 	if (!w)
 		return;
+	json_decref(w->numbers);
 	donor_clear(&w->proof);
 	query_clear(&w->query);
 	buffer_clear(&w->bundle);

@@ -265,8 +265,6 @@ static void warn_without_rate(const struct context *c, const struct certificate 
 				 .text);
 		said_print(c->err, "", text);
 	}
-	if (made->may_join_namesakes)
-		said_print(c->err, "", certificate_namesakes_advice());
 	if (made->stock && !made->has_rate)
 		said_print(c->err, "",
 			   _("--stock has no effect on the certificate, because a reuse rate is "
@@ -415,6 +413,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		.name = given(a, "name"),
 		.stock = given(a, "stock"),
 		.logo = given(a, "logo"),
+		.confirm = given(a, "confirm"),
 		.directory = given(a, "output") ? given(a, "output") : ".",
 		.french = c->french,
 		.with_annex = given(a, "annex"),
@@ -467,6 +466,8 @@ static const struct option_row option[] = {
 	     "1 January, to compute the reuse rate") },
 	{ "output", 'o', "DIR", false,
 	  N_("the output directory (default: the current one), or the name of the PDF") },
+	{ "confirm", 0, "CODE", false,
+	  N_("same_person: the gifts under this private donor's name are all from one person") },
 	{ "here", 0, NULL, false,
 	  N_("continue if no hub answers; the certificate then warns that "
 	     "events may be missing") },
@@ -492,7 +493,7 @@ const struct verb verb_certificate = {
 		"gives the\n"
 		"reuse rate of décret n° 2023-266 if you add --stock.\n"
 		"A line for each device follows. For a device given to a household, the line\n"
-		"shows the month and the type of hand-over, such as a donation.\n\n"
+		"shows the month, but neither a price nor whether it was sold.\n\n"
 		"Select a donor, a lot or serial numbers. If the workshop has only one donor,\n"
 		"that donor is the default. A certificate covers at most 65,536 events,\n"
 		"and a list at most 1,000 devices.\n\n"
@@ -515,7 +516,7 @@ const struct verb verb_certificate = {
 		" \"disputed\": [serial], \"handed_over\": N (as in the indicator I03t),\n"
 		" \"used\": N, \"year_unknown\": [serial], \"disks\": N, \"disks_erased\": N,\n"
 		" \"waiting_rows\": N (of the donor's lists, in trac review),\n"
-		" \"may_join_namesakes\": bool, \"compressed\": bool (its proof; needs 1.6),\n"
+		" \"compressed\": bool (its proof; needs 1.6),\n"
 		" \"lacks_reuse_section\": bool (a public donor's name stood for a list of "
 		"devices),\n"
 		" \"verifiable\": bool (false only with --pending),\n"

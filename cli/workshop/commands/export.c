@@ -55,9 +55,7 @@ static int open_out(struct exporting *e, struct fault *f)
 				 "Specify a file with -o FILE.xlsx");
 	if (!e->path)
 		return 0;
-	const mode_t hidden = umask(022);
-	umask(hidden);
-	if (file_begin(&e->file, e->path, 0666 & ~hidden, FILE_REPLACE, f) < 0)
+	if (file_begin(&e->file, e->path, 0600, FILE_REPLACE, f) < 0)
 		return -1;
 	memory_set_temporary_file(e->file.temporary);
 	const int fd = fcntl(e->file.fd, F_DUPFD_CLOEXEC, 0);

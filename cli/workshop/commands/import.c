@@ -72,8 +72,7 @@ static const struct option_row option[] = {
 	  N_("record the events that contradict the history in this way, such as not_arrived; "
 	     "repeatable") },
 	{ "no-names", 0, NULL, false,
-	  N_("declare that the inventory numbers (such as LABEGE-1) contain no person's name. "
-	     "Other members then see these numbers unmasked") },
+	  N_("confirm that no label, lot or model is a person's name, as with trac record") },
 	{ "map", 0, "FILE", false,
 	  N_("file that maps column titles to fields (lines TITLE -> FIELD) and sets missing "
 	     "fields (lines FIELD=VALUE). A line such as status:Parti=given explains a value") },
@@ -134,7 +133,7 @@ const struct verb verb_import = {
 		"arrival recorded),\n \"taken_back\": N (undone earlier, not recorded "
 		"again)}\nwith --dry-run also \"recorded_before\": {\"reference\", "
 		"\"rows\": N, \"time\"}\n or null, \"columns\": [{\"column\", "
-		"\"field\", \"why\",\n \"like\", \"may_name\", \"filled\": N, \"values\": []}], \"missing\": "
+		"\"field\", \"why\",\n \"like\", \"filled\": N, \"values\": []}], \"missing\": "
 		"[FIELD], \"donor_type\",\n \"refused\": [{\"line\": N, \"what\", \"why\"}],\n "
 		"\"sheets\": [NAME]; for report files: \"devices\": N, "
 		"\"erasures\": N,\n \"failed\": N (failed wipes), \"own_disks\": N (wipes that --own-disks assigns);\n"

@@ -65,7 +65,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		goto out;
 	if (receipt_open(&r, c->home, q.donor ? reference : a->operand[0], f) == 0
 	    && receipt_write_pdf(&r, c->french, &pdf, f) == 0
-	    && file_write(path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE, f) == 0)
+	    && file_write(path, (struct span){ pdf.data, pdf.used }, 0600, FILE_REPLACE, f) == 0)
 		rc = print(c, &r, &p, path, f);
 	else if (p.count)
 		fault_prefix(f, "receipt %s is recorded, but its PDF was not written", reference);

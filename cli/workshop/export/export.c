@@ -222,7 +222,8 @@ static void notify_reach(const struct reach *r)
 	buffer_clear(&text);
 }
 
-int export_each(const struct export_choice *choice, export_take *take, void *ctx, struct fault *f)
+static int take_all(const struct export_choice *choice, export_take *take, void *ctx,
+		    struct fault *f)
 {
 	struct asking a = { .choice = choice, .take = take, .ctx = ctx };
 	const bool named = choice->donor || choice->lot;
@@ -235,6 +236,21 @@ int export_each(const struct export_choice *choice, export_take *take, void *ctx
 		return fault_set(f, FAULT_ABSENT, "this node knows no device that matches. Check "
 						  "the lot (trac lot), the member (trac members) "
 						  "or the donor's SIRET");
+	return rc;
+}
+
+/* Events are exported as other members see them, so a lot or a donor is selected by its code. */
+int export_each(const struct export_choice *choice, export_take *take, void *ctx, struct fault *f)
+{
+	char lot[TEXT_MAX + 1], donor[TEXT_MAX + 1];
+	struct export_choice coded = *choice;
+	if (!choice->events)
+		return take_all(choice, take, ctx, f);
+	coded.lot = typed_code(choice->home, choice->lot, lot);
+	coded.donor = typed_code(choice->home, choice->donor, donor);
+	const bool was_withheld = typed_withhold(true);
+	const int rc = take_all(&coded, take, ctx, f);
+	typed_withhold(was_withheld);
 	return rc;
 }
 

@@ -13,7 +13,6 @@
 #include "proto/ident/ident.h"
 #include "proto/input/input.h"
 #include "proto/input/value.h"
-#include "proto/redaction/leaves.h"
 
 static bool is_digits(const char *text)
 {
@@ -415,9 +414,6 @@ void cell_see(struct column *c, const char *text, unsigned line)
 		return;
 	}
 	see_donor(c, text);
-	if ((!strcmp(c->is.field, "asset_tag") || !strcmp(c->is.field, "label"))
-	    && !leaves_as_number(text) && !c->names++)
-		c->name = quote_text(text);
 	if (c->is.how == HOW_LOOSE)
 		c->types += is_type(text);
 	if (c->is.how == HOW_LABEL && !c->types)

@@ -71,8 +71,6 @@ struct column {
 	unsigned unread, unread_line;     /* optional cells of this reading that were left out */
 	struct quote unread_text;  /* the first of them */
 	char last[TEXT_MAX + 1];   /* the cell of the latest row, for which a ditto mark stands */
-	unsigned names;            /* stickers that may be names of people, and the first of them */
-	struct quote name;
 	bool keeps_zeros;          /* a serial begins with 0: none was lost */
 	bool in_workbook;
 	bool may_be_empty;   /* An empty cell is not taken for a merged one. */

@@ -23,7 +23,7 @@
 #define MAP_SIRET "donor_siret"
 #define MAP_DONOR_NAME "donor_name"
 #define MAP_DATA "donor_data"
-#define MAP_TAG_NAMES "tags_have_names"
+#define MAP_TAG_NAMES "tags_have_names" /* Saved answers may have it; it has no effect. */
 #define MAP_AGAIN "came_again"
 #define MAP_CHANGE_DONOR "change_donor"
 #define MAP_REOPEN "anything_new"

@@ -61,7 +61,7 @@ struct import_request {
 	bool is_dry_run;
 	bool again; /* Devices that are here have arrived again, and undone events count again. */
 	bool own_disks; /* Each computer has wiped its own disks. */
-	bool no_names;  /* The inventory numbers contain no names. */
+	bool no_names;  /* No text is a personal name. */
 };
 
 /* Sets *result to the object that trac help import describes, or to NULL. The caller frees it, also

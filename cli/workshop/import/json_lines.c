@@ -63,7 +63,7 @@ static int take_event(struct reading *r, const char *text, size_t size, unsigned
 		      struct fault *f)
 {
 	struct defaults d = { .commune = r->i->commune, .now_ms = clock_now_ms(),
-			      .date_needed = true };
+			      .date_needed = true, .is_copy = r->linked != NULL };
 	struct batch *b = &r->i->batch;
 	const unsigned waiting = b->count;
 	struct fields l = { 0 };

@@ -123,7 +123,7 @@ static int add_price(struct delivery *d, const struct life *l, char out[NUMBER_T
 	snprintf(out, NUMBER_TEXT, "-");
 	if (!e || e != departure_of(l))
 		return 0;
-	/* With keep_prices, the log does not even show that the device was sold. */
+	/* The log does not even show that a household has bought the device. */
 	if (!e->made_available->has_mode
 	    && parties_read_hand_over(d->request->home, e, &details, f) < 0)
 		return -1;
@@ -400,7 +400,7 @@ int delivery_make(const struct delivery_request *r, struct delivery_note *out, s
 	if (rc == 0)
 		rc = draw(d, r->out ? r->out : &pdf, f);
 	if (rc == 0 && !r->out)
-		rc = file_write(r->path, (struct span){ pdf.data, pdf.used }, 0644, FILE_REPLACE,
+		rc = file_write(r->path, (struct span){ pdf.data, pdf.used }, 0600, FILE_REPLACE,
 				f);
 	*out = (struct delivery_note){ .path = r->path, .devices = d->all.count,
 				       .not_erased = d->unclean, .omits_name = d->omits_name,

@@ -702,7 +702,7 @@ static int check_path(const char *path, struct fault *f)
 	struct stat s;
 	if (stat(path, &s) == 0 && !S_ISREG(s.st_mode) && !S_ISDIR(s.st_mode))
 		return 0;
-	if (file_begin(&file, path, 0644, FILE_REPLACE, f) < 0)
+	if (file_begin(&file, path, 0600, FILE_REPLACE, f) < 0)
 		return -1;
 	file_drop(&file);
 	return 0;
@@ -749,7 +749,7 @@ static int write_output(struct labels *l, const struct label_roll *roll, unsigne
 	l->next = end % places + 1;
 	if (rc >= 0 && !r->out)
 		rc = file_write(l->path ? l->path : r->svg, (struct span){ file.data, file.used },
-				0644, FILE_REPLACE, f);
+				0600, FILE_REPLACE, f);
 	buffer_clear(&file);
 	if (rc >= 0 && places > 1)
 		keep_begun(r->home, places, l->next);

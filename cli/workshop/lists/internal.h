@@ -84,7 +84,6 @@ struct list_counts {
 	unsigned bad, waiting;       /* The waiting rows are the bad ones that have no decision. */
 	unsigned nameless;           /* without the number of their donor */
 	unsigned no_sensitivity;     /* of a donor who has not stated the sensitivity */
-	unsigned named;              /* with an inventory number that may be a name */
 	unsigned mended, here, back; /* with a corrected donor, already in stock, and undone */
 	unsigned locks, described;   /* with a new lock, and with new disks */
 	unsigned wipes, not_reset;   /* of a list of wipes: successful, and not wiped yet */

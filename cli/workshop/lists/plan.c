@@ -189,30 +189,6 @@ static void doubt_misspelt_titles(struct list_plan *plan)
 	}
 }
 
-static void ask_names(struct list_plan *plan, bool is_connected)
-{
-	const struct column *c = plan->list.column, *end = c + plan->list.columns;
-	char ask[400];
-	while (c < end && (c->passed || !c->names))
-		c++;
-	/* A list that is recorded already is not asked about again. */
-	if (c == end || (is_connected && identifier_is_known(&plan->batch->client, c->name.text)))
-		return;
-	snprintf(ask, sizeof ask, _("Do inventory numbers such as %s contain people's names?"),
-		 c->name.text);
-	const char *answer = question_add(
-		plan,
-		(struct list_question){
-			MAP_TAG_NAMES, NEED_OFFER, ask,
-			_("Answer yes if this column contains people's names. Other members will "
-			  "then see a code instead of each name. If you answer no, they will see "
-			  "the values as written, and can use them to search for the devices."),
-			.choices = choices_of("yes", _("yes, or I am not sure"), "no", _("no"),
-					      NULL),
-			.answer = plan->option.no_names ? "no" : NULL });
-	plan->option.no_names = answer && !strcmp(answer, "no");
-}
-
 static int count_wipes(struct list_plan *plan, struct fault *f)
 {
 	const struct kind *k = list_kind(&plan->list);
@@ -249,7 +225,6 @@ static int plan_events(struct list_plan *plan, struct fault *f)
 	const bool is_connected = needs_tracd && q->connect(q->context, f) == 0;
 	if ((!is_connected && !q->is_dry_run) || (is_connected && known_check_rows(plan, f) < 0))
 		return -1;
-	ask_names(plan, is_connected && q->is_attended);
 	const struct kind *k = list_kind(l);
 	if (k && !list_column(l, "agreement")
 	    && (k->tag == TRAC__EVENT__BODY_RECEIVED

@@ -119,9 +119,10 @@ static bool has_column(const struct list *l, unsigned step, unsigned field)
 	       || (!strcmp(t->field, "note") && has_passed(l, PASSED_NOTE));
 }
 
-static bool may_withdraw_exit(const struct list *l, const struct row_plan *p,
+static bool may_withdraw_exit(const struct register_import *r, const struct row_plan *p,
 			      const struct life_line *recorded)
 {
+	const struct list *l = &r->plan->list;
 	const Trac__Event *e = recorded ? recorded->input->event : NULL;
 	const bool is_hand_over = e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
 	/* The name of a sheet is a status too. */
@@ -136,7 +137,7 @@ static bool may_withdraw_exit(const struct list *l, const struct row_plan *p,
 	return list_has(l, "recipient") || list_has(l, "person")
 	       || (list_has(l, "lent_on") && (!e || line_is_loan(recorded)))
 	       || (list_has(l, "given_on")
-		   && (!e || e->made_available->mode == TRAC__MODE__DONATION));
+		   && (!e || parties_read_mode(r->home, e) == TRAC__MODE__DONATION));
 }
 
 /* A success that lacks only the column of its date is not taken back. */
@@ -164,7 +165,7 @@ bool changes_may_withdraw(const struct register_import *r, const struct row_plan
 		return true;
 	if (step == ROW_SECOND_EXIT && !has_date_column(l, ROW_RETURN))
 		return false;
-	return 1u << step & EXITS ? may_withdraw_exit(l, p, recorded) : has_date_column(l, step);
+	return 1u << step & EXITS ? may_withdraw_exit(r, p, recorded) : has_date_column(l, step);
 }
 
 int changes_open(struct register_import *r, struct fault *f)

@@ -3,6 +3,7 @@
 
 #include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
+#include "cli/core/parties/parties.h"
 #include "cli/workshop/lists/register.h"
 #include "proto/event/keys.h"
 
@@ -106,8 +107,9 @@ static int compute_history(const struct register_import *r, const struct row_pla
 	return rc < 0 || history_compute(h) < 0 ? fault_set(f, FAULT_IO, "no memory") : 0;
 }
 
-static enum register_count fate_of(const struct life *l, const char *member)
+static enum register_count fate_of(const struct register_import *r, const struct life *l)
 {
+	const char *member = r->batch->member;
 	const struct life_line *line = life_departure(l, l->cycle_count - 1, member);
 	if (!line || (life_is_here(l) && !strcmp(l->holder, member)))
 		return COUNT_STOCK;
@@ -115,9 +117,9 @@ static enum register_count fate_of(const struct life *l, const char *member)
 	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
 		return e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER ? COUNT_RECYCLED
 									  : COUNT_OTHER_EXITS;
-	return mode_is_sale(e->made_available->mode)             ? COUNT_SOLD
-	       : e->made_available->mode == TRAC__MODE__DONATION ? COUNT_GIVEN
-								 : COUNT_LENT;
+	if (line_is_loan(line))
+		return COUNT_LENT;
+	return mode_is_sale(parties_read_mode(r->home, e)) ? COUNT_SOLD : COUNT_GIVEN;
 }
 
 static void list_correction(struct register_import *r, const struct row_plan *p, const char *kind,
@@ -190,7 +192,7 @@ int register_predict(struct register_import *r, const struct row_plan *p, struct
 	/* A device with a row for each loan is counted at its last row. */
 	const int rc = p->next ? 0 : compute_history(r, p, &h, f);
 	if (rc == 0 && h.lives.count) {
-		r->count[fate_of(h.lives.life, r->batch->member)]++;
+		r->count[fate_of(r, h.lives.life)]++;
 		count_erasure(r, p, h.lives.life);
 	}
 	for (unsigned k = 0; k < h.parts.alarm_count; k++)

@@ -260,7 +260,7 @@ static json_t *recorded_json(const struct list_plan *i)
 {
 	const struct batch *b = i->batch;
 	json_t *j =
-		json_pack("{s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "file",
+		json_pack("{s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "file",
 			  json_path(i->request->path), "rows",
 			  (json_int_t)(i->count.good + i->count.bad), "recorded",
 			  (json_int_t)(count_recorded(i)),
@@ -268,7 +268,7 @@ static json_t *recorded_json(const struct list_plan *i)
 			  (json_int_t)b->result.repeated, "waiting", (json_int_t)i->count.waiting,
 			  "without_donor", (json_int_t)i->count.nameless, "without_sensitivity",
 			  (json_int_t)i->count.no_sensitivity, "here_already", (json_int_t)i->count.here, "taken_back",
-			  (json_int_t)i->count.back, "maybe_names", (json_int_t)i->count.named);
+			  (json_int_t)i->count.back);
 	json_object_set_new(j, "locked", json_integer(i->count.locks));
 	json_object_set(j, "warnings", b->result.warnings);
 	return j;
@@ -372,7 +372,7 @@ static json_t *preview_json(const struct list_plan *i)
 			json_array_append_new(values, json_text(c->sample[n].text));
 		json_array_append_new(
 			columns,
-			json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:I, s:o}", "column",
+			json_pack("{s:o, s:o, s:o, s:o, s:o, s:I, s:o}", "column",
 				  json_text(c->title), "field",
 				  json_text(c->passed ? NULL : c->is.field), "why",
 				  json_text(why.text), "why_parts", json_text(why.parts), "like",
@@ -381,7 +381,7 @@ static json_t *preview_json(const struct list_plan *i)
 					    : c->passed == PASSED_UNKNOWN && !i->reading.is_register
 						    ? title_like(c->title)
 						    : NULL),
-				  "may_name", json_text(c->names ? c->name.text : NULL), "filled",
+				  "filled",
 				  (json_int_t)c->filled, "values", values));
 	}
 	/* a person answers them at once, so the date is named beside what is asked before it */

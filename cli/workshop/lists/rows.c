@@ -11,7 +11,6 @@
 #include "cli/workshop/lists/internal.h"
 #include "proto/base/array.h"
 #include "proto/input/value.h"
-#include "proto/redaction/leaves.h"
 
 /* --- remarks: "Observations" may say anything, so no event has it --- */
 
@@ -106,13 +105,6 @@ static int keep_disk(struct fields *l, struct fault *f)
 	return 0;
 }
 
-/* Whether others see a code in the place of its inventory number. */
-static bool row_may_name(const struct fields *l)
-{
-	const char *tag = fields_value(l, "asset_tag"), *label = fields_value(l, "label");
-	return (tag && !leaves_as_number(tag)) || (label && !leaves_as_number(label));
-}
-
 static int announce_check(const struct list_plan *i, const struct fields *l, struct fault *f)
 {
 	bool is_named = !i->reading.announces;
@@ -150,7 +142,6 @@ static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 		notes_collect(i, l);
 	if (recording_ignores_serial(l))
 		fields_drop(l, "serial");
-	i->count.named += !i->option.no_names && row_may_name(l);
 	int rc = (i->request->is_dry_run ? given_id_validate(l, &why)
 					 : given_id_resolve(b, l, &d, &why))
 					 < 0

@@ -13,6 +13,7 @@
 #include "daemon/pages/gift.h"
 #include "proto/bundle/bundle_said.h"
 #include "proto/members/standalone.h"
+#include "proto/redaction/serial_code.h"
 #include "proto/wire/unpack.h"
 
 /* Up to this many devices are listed on the first page. */
@@ -75,8 +76,10 @@ static void describe_device(struct sheet *s, const struct donor_device *d)
 	const unsigned type = (unsigned)l->type < LOT_TYPES ? l->type : 0;
 	struct row *row = &s->row[d->receipt_line - 1];
 	char model[TEXT_MAX + 1] = "";
-	for (unsigned i = 0; id && i < l->ident_count; i++)
-		tag = l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG ? &l->ident[i] : tag;
+	for (const struct ident *one = l->ident; id && one < l->ident + l->ident_count; one++) {
+		if (one->kind == TRAC__IDENTIFIER_KIND__ASSET_TAG && !ident_is_hidden_number(one))
+			tag = one;
+	}
 	if (named)
 		event_model_name(named->event, model);
 	row->group = d->fate == DONOR_NOT_ARRIVED ? MISSING : type;

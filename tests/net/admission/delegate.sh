@@ -119,7 +119,7 @@ trac authority guardian name 2 "$(cat "$WORK/guardian1.vkey")" "$(cat "$WORK/gua
 trac authority member succession -o "$WORK/succession" >/dev/null
 says "being replaced" trac nancy member admit "$WORK/delta.request"
 for i in 1 2; do
-	"$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian$i" >/dev/null
+	"$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian$i" >/dev/null
 done
 trac authority member succeed "$WORK/succession" >/dev/null
 joined lille

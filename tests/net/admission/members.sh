@@ -42,13 +42,13 @@ trac alpha member rotate -o "$WORK/rotation" >/dev/null 2>"$WORK/advice"
 key=$(sed -n 's/^sign-key //p' "$WORK/rotation")
 [ "$key" ] || fail "the request names no key"
 grep -F "$key" "$WORK/advice" >/dev/null || fail "the member is not shown its key"
-grep 'Back up keys/ now' "$WORK/advice" >/dev/null || fail "the member is not told of its copies"
+grep 'Make a backup now' "$WORK/advice" >/dev/null || fail "the member is not told of its copies"
 receive alpha SERIAL0002
 [ "$(field lille entries)" = 1 ] || fail "published while the next keys wait"
 sed 's/^from 1$/from 0/' "$WORK/rotation" >"$WORK/forged"
-refused signature trac authority member rotate "$WORK/forged"
-refused "only the authority" trac lille member rotate "$WORK/rotation"
-trac authority member rotate "$WORK/rotation" | grep -F "$key" >/dev/null ||
+refused signature trac authority member rotate --yes "$WORK/forged"
+refused "only the authority" trac lille member rotate --yes "$WORK/rotation"
+trac authority member rotate --yes "$WORK/rotation" | grep -F "$key" >/dev/null ||
 	fail "the authority is not shown the key"
 wait_for 20 "alpha publishes with its new key" field_is lille entries 2
 [ "$(key_of lille alpha)" != "$before" ] || fail "lille has the old key of alpha"
@@ -58,7 +58,7 @@ wait_for 20 "alpha goes on" field_is lille entries 3
 for serial in SERIAL0001 SERIAL0002 SERIAL0003; do
 	wait_for 20 "$serial is proved" proved metz $serial
 done
-refused "already approved" trac authority member rotate "$WORK/rotation"
+refused "already approved" trac authority member rotate --yes "$WORK/rotation"
 stop alpha
 start alpha
 receive alpha SERIAL0004
@@ -134,13 +134,13 @@ trac authority guardian name 2 "$(cat "$WORK/guardian1.vkey")" "$(cat "$WORK/gua
 	"$(cat "$WORK/guardian3.vkey")" >/dev/null
 trac authority member succession -o "$WORK/succession" >"$WORK/out"
 grep -q 'trac guardian sign' "$WORK/out" || fail "wrong next step: $(cat "$WORK/out")"
-"$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian1" >"$WORK/out"
+"$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian1" >"$WORK/out"
 for word in "$NETWORK" "entry $(field authority members_size)" \
 	"$(sed -n 's/^sign-key //p' "$WORK/succession")"; do
 	grep -F -- "$word" "$WORK/out" >/dev/null || fail "the guardian is not shown $word"
 done
 refused "1 of the 2" trac authority member succeed "$WORK/succession"
-"$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian3" >/dev/null
+"$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian3" >/dev/null
 before=$(key_of lille authority)
 trac authority member succeed "$WORK/succession" >/dev/null
 changed() { [ "$(key_of "$1" authority)" != "$before" ]; }
@@ -164,14 +164,14 @@ rm "$WORK/gamma"/keys/*.next
 trac gamma reload >/dev/null
 receive gamma SERIAL0010
 wait_for 20 "gamma publishes on with its old key" field_is authority entries 10
-refused "is outdated: it says that the old key" trac authority member rotate "$WORK/stale"
+refused "is outdated: it says that the old key" trac authority member rotate --yes "$WORK/stale"
 
 # --- kill -9 between the request and the new keys, and while they are put in place ---
 trac gamma member rotate -o "$WORK/rotation" >/dev/null
 receive gamma SERIAL0011
 kill -9 "$(pid_of gamma)"
 wait "$(pid_of gamma)" 2>/dev/null || true
-trac authority member rotate "$WORK/rotation" >/dev/null
+trac authority member rotate --yes "$WORK/rotation" >/dev/null
 # the state after a crash between the renames of the two files
 mv "$WORK/gamma/keys/link.key.next" "$WORK/gamma/keys/link.key"
 start gamma

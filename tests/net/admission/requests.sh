@@ -37,5 +37,5 @@ says "$VKEY" trac alpha members --detail
 say "a request for new keys with CRLF"
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 sed -i 's/$/\r/' "$WORK/rotation"
-exits 0 trac authority member rotate "$WORK/rotation"
+exits 0 trac authority member rotate --yes "$WORK/rotation"
 check_all

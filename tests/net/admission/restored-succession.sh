@@ -15,7 +15,7 @@ start alpha
 trac authority guardian name 1 "$("$BIN/trac" guardian init "$NETWORK" "$WORK/guardian")" >/dev/null
 wait_for 20 "alpha knows the guardian" field_is alpha members_size "$(field authority members_size)"
 trac authority member succession -o "$WORK/succession" >/dev/null
-"$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian" >/dev/null
+"$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian" >/dev/null
 trac authority backup --keys "${sealed[@]}" "$WORK/backup" >/dev/null
 stop alpha
 stop authority

@@ -86,7 +86,7 @@ stop lille
 say "the guardians replace the key"
 trac authority member succession -o "$WORK/succession" >/dev/null
 for i in 1 2; do
-	"$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian$i" >/dev/null
+	"$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian$i" >/dev/null
 done
 trac authority member succeed "$WORK/succession" >/dev/null
 wait_for 20 "the authority's own log of it is well" well authority

@@ -9,16 +9,17 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 
-make_authority
-receive authority 5CG7100000
-start_api authority
-cursor=$(trac authority export events --after now | jq -r .cursor)
-"$BIN/trac" --home "$WORK/authority" export events --after "$cursor" --wait >"$WORK/lines" &
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+receive shop 5CG7100000
+start_api shop
+cursor=$(trac shop export events --after now | jq -r .cursor)
+"$BIN/trac" --home "$WORK/shop" export events --after "$cursor" --wait >"$WORK/lines" &
 PIDS+=($!)
-receive authority 5CG7100002
+receive shop 5CG7100002
 wait "${PIDS[-1]}"
-curl_answers 200 GET "/events?after=$cursor" -u ":$(new_token authority erp read)"
-json_matches '[.events[].reference] == ["authority/1"]' cat "$WORK/out" || fail "$(cat "$WORK/out")"
+curl_answers 200 GET "/events?after=$cursor" -u ":$(new_token shop erp read)"
+json_matches '[.events[].reference] == ["shop/1"]' cat "$WORK/out" || fail "$(cat "$WORK/out")"
 [ "$(jq -c '.events[].id, .cursor' "$WORK/out")" = "$(jq -c '.id // .cursor' "$WORK/lines")" ] ||
 	fail "the command prints another feed: $(cat "$WORK/lines")"
 
@@ -29,6 +30,6 @@ cp "$WORK/lines" "$WORK/feed.jsonl"
 exits 0 trac alpha import "$WORK/feed.jsonl"
 field_is alpha own_size 1 || fail "$SEEN events were imported"
 
-refused 64 "cursor is invalid" trac authority export events --after "${cursor}A"
-refused 64 "can only be used like this" trac authority export events --wait
-refused 64 "can only be used like this" trac authority export events --after start --lot 7
+refused 64 "cursor is invalid" trac shop export events --after "${cursor}A"
+refused 64 "can only be used like this" trac shop export events --wait
+refused 64 "can only be used like this" trac shop export events --after start --lot 7

@@ -9,9 +9,10 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 
-make_authority
-echo 'api_rate = 60' >>"$WORK/authority/tracd.conf"
-start_api authority
-api_python authority tests/net/api/limits.py
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+echo 'api_rate = 60' >>"$WORK/shop/tracd.conf"
+start_api shop
+api_python shop tests/net/api/limits.py
 stop_api
 check_api_log

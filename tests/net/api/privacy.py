@@ -49,9 +49,9 @@ for path, operations in api.description.document["paths"].items():
         "read" in s.get("bearer", []) for s in operations["get"]["security"]
     ) or path.format(identifier=KEPT["serial"], id="alpha/0") in asked, f"{path} is not tested"
 
-print("the price of a sale is returned, because other members see it too")
+print("the price of a sale is not returned")
 for events in api.get("/events")["events"], api.get("/devices/5CG7200002")["devices"][0]["events"]:
-    assert events[-1]["body"]["price_cents"] == 5000, events[-1]
+    assert not {"price_cents", "mode"} & set(events[-1]["body"]), events[-1]
 
 print("a program finds a device by its own inventory number")
 assert api.get("/devices/PC-ROUXEL-17")["devices"][0]["events"][0]["reference"] == "alpha/2"

@@ -9,7 +9,7 @@ import jsonschema
 from client import new_client, received, trac
 
 work, vkey = sys.argv[1:]
-api = new_client("erp", "read,write")
+api = new_client("erp", "read,write,names")
 document = api.description.document
 
 

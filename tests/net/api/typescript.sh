@@ -18,8 +18,9 @@ if ! installed node npm || { [ ! -x "$tools/node_modules/.bin/tsc" ] &&
 fi
 PATH=$tools/node_modules/.bin:$PATH
 
-make_authority
-start_api authority
+trac shop init standalone --name shop --commune 31555 >/dev/null
+start shop
+start_api shop
 curl_answers 200 GET /openapi.json
 first=$(sed -n "/^cat >event.json/,/^END/p" doc/api.md | sed '1d; $d')
 mkdir "$WORK/client"

@@ -135,7 +135,7 @@ refused "not a member" trac beta attach --fetch "$hash" nobody
 say "a sticker that may be a name leaves once somebody says that it is none"
 sticker=(--kind audited scope=21310555400017 decision=reuse)
 trac beta record --quiet "${sticker[@]}" asset_tag=NCHERIF
-trac beta record --quiet --no-names "${sticker[@]}" asset_tag=QUINT-PC04
+trac beta record --quiet --no-names "${sticker[@]}" label=QUINT-PC04
 trac beta record --quiet --no-names received serial=5CG8301XYQ maker=HP origin=network \
 	model="HP Quintal"
 printf '%s\n' kind=received origin=external donor_type=local_authority donor=21310555400017 \
@@ -147,15 +147,14 @@ cat >"$WORK/l.csv" <<-'END'
 END
 list() { trac beta import --json --map "$WORK/map" "$@" "$WORK/l.csv" </dev/null >"$WORK/out"; }
 list
-grep -q '"maybe_names": 1' "$WORK/out" || fail "nobody is told that a number became a code"
 sed -i 's/MDURAND/BLAGNAC-PC03/; s/XY/XZ/' "$WORK/l.csv"
 list --no-names
 list
 field_is beta own_size 7 || fail "a list is recorded twice, or not"
-wait_for 20 "the hub has all" sh -c "'$BIN/trac' --home '$WORK/lille' show BLAGNAC-PC03"
+wait_for 20 "the hub has all" sh -c "'$BIN/trac' --home '$WORK/lille' show 5CG8301XZB"
 trac lille show QUINT-PC04 >/dev/null || fail "the sticker did not leave"
 grep -q "HP Quintal" <(trac lille show 5CG8301XYQ --json) || fail "the model did not leave"
-for name in NCHERIF MDURAND; do
+for name in NCHERIF MDURAND BLAGNAC-PC03; do
 	if grep -rqi "$name" "$WORK"/{alpha,lille}; then fail "$name left"; fi
 done
 

@@ -141,7 +141,7 @@ assert len(pcs) == 120, len(pcs)
 kept = {30: "NOT ARRIVED", 31: "NOT ARRIVED", 61: "NOT ARRIVED", 51: "ERASURE FAILED", 52: "lost or stolen, March 2026"}
 kept |= dict.fromkeys((12, 50), "ERASURE BELOW REQUIRED LEVEL")
 for n, pc in pcs.items():
-    end = kept.get(n) or ("note BSD-20260312-ABCDEFGHJ" if n == 53 else "donation, April 2026")
+    end = kept.get(n) or ("note BSD-20260312-ABCDEFGHJ" if n == 53 else "made available, April 2026")
     assert pc["states_id"] == (3 if n in kept else 11 if n == 53 else 10), pc
     assert pc["comment"].startswith("bureau\ntracd alpha/") and end in pc["comment"], pc
     assert pc["serial"] and pc["otherserial"] == f"INV-{n:04}" or n == 40, pc

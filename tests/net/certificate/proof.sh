@@ -91,7 +91,7 @@ has '5CGA000001 +laptop HP +WDSECRET1: erased'
 has 'no report'
 has 'For 1 erased device, the workshop'
 has '5CGA000003 +laptop HP +no disk or wipe recorded'
-has "donation, April $last"
+has "made available, April $last"
 has_not "dept."
 has 'Hash of the proof file'
 has 'Only the PDF file is signed, not a printout'
@@ -149,7 +149,7 @@ pdftotext -layout "$WORK/fr/proof-$DONOR-$last.pdf" "$WORK/text"
 has "^Justificatif d.effacement"
 pdfinfo "$WORK/fr/proof-$DONOR-$last.pdf" | grep -q '^Title: *Justificatif d.effacement' ||
 	fail "its title is $(pdfinfo "$WORK/fr/proof-$DONOR-$last.pdf" | head -n 1)"
-has "don, avril $last"
+has "remis, avril $last"
 has "$(date +%-d)(er)? [a-zéû]+ $now"
 pdftoppm -r 150 -f 1 -l 1 -png "$WORK/fr/proof-$DONOR-$last.pdf" "$WORK/french"
 code=$(zbarimg -q --raw "$WORK"/french*.png 2>/dev/null)

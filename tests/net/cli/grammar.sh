@@ -116,7 +116,7 @@ arrives 5CG2604AAA donor=55208131766522
 refused 64 "no donor was specified" t certificate
 
 say "trac verify says what it verified, and never succeeds for a missing document"
-says "No document was given" t verify
+refused 64 "trac store check" t verify
 says "No file was verified" t verify 5CG2602AAA 5CG2602BBB
 assert_json '.histories == [{device: "5CG2602AAA", proved: true}]' t verify 5CG2602AAA --json
 for missing in missing.pdf missing ./5CG2602AAA 5CG2602AAA.bundle alpha/0 ''; do

@@ -58,11 +58,4 @@ assert_json '.found == 1' trac $node stock --step lent --json
 step $RESOLD 06-08 returned reason=delivery_error
 rows '[]' --way sold "${JUNE[@]}"
 
-say "prices that stay out of the log give the same list"
-node=pic
-trac $node init standalone --name $node --commune 31555 >/dev/null
-say 'keep_prices = "yes"' >>"$WORK/$node/tracd.conf"
-start $node
-record_year
-check_year
 check_all

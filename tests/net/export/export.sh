@@ -45,7 +45,9 @@ event alpha made_available 00123451 04-07 mode=donation recipient_type=final_use
 event beta received 5CD9999999 04-02 origin=external donor_type=company device_type=desktop
 
 say "JSON lines have the shapes of trac show"
-trac alpha show --json 00123451 >"$WORK/show"
+wait_for 30 "the authority has the hand-over" json_matches '.devices[0].state == "distributed"' \
+	trac authority show --json 00123451
+trac authority show --json 00123451 >"$WORK/show" # It lacks the price, like an export.
 exported devices --donor "213 103 955 00018" --as json >"$WORK/lines"
 /usr/bin/python3 - "$WORK/show" "$WORK/lines" <<'PY'
 import json, sys
@@ -58,7 +60,7 @@ assert one["verdicts"] == shown["verdicts"] and one["state"] == "distributed"
 for event in one["events"]:
     assert event["operator"] is None
 gone = next(e for e in one["events"] if e["kind"] == "made_available")
-assert gone["body"] == {"mode": "donation", "recipient_type": "final_user"}, gone
+assert gone["body"] == {"recipient_type": "final_user"}, gone
 PY
 
 say "by lot, month and member; all that is known when nothing is chosen"

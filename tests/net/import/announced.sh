@@ -120,7 +120,7 @@ again() {
 	tests/lib/typist.py no 2 05/03/2026 "$1" '' "${@:2}" -- "$BIN/trac" --home "$WORK/alpha" import \
 		"$WORK/wrong.csv" >"$WORK/out" 2>&1
 }
-again $WRONG no yes || fail "$(cat "$WORK/out")"
+again $WRONG yes || fail "$(cat "$WORK/out")"
 proved $WRONG 4 0 AN0WRNG001 AN0WRNG002 MIN-WRNG419 MIN-WRNG420
 if again $RIGHT no; then fail "corrected without a yes: $(cat "$WORK/out")"; fi
 told "already recorded with the donor $WRONG"

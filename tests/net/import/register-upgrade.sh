@@ -20,8 +20,8 @@ says 'low income' trac shop household 5CG8303CCC
 ! grep -rqa Diallo "$WORK/shop" || fail "the erased name is back"
 
 say "the steps of doc/UPGRADING.md"
-assert_json '[.[] | .identifiers[0].value] | index("5CG8306FFF")' eval \
-	"trac shop export events -q | jq -s 'map(select(.kind == \"data_erased\" and .body.tool == \"unknown\"))'"
+assert_json 'select(any(.events[]; .body.tool == "unknown")).identifiers[0].value
+	| select(. == "5CG8306FFF")' trac shop export devices -q --as json
 refused 65 ShredOS import guessed
 echo 'ShredOS -> wipe_result' >>"$WORK/map"
 assert_json '.history.counts | [.withdrawn, .new] == [1, 0]' import guessed --json

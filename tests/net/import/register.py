@@ -106,7 +106,8 @@ def check_certificates(rows):
     for donor in DONORS:
         gifts = [row for row in rows if (row['donor'], row['arrival'].year) == (donor, year)]
         if gifts:
-            proof = trac('certificate', '--donor', donor, '--year', str(year), '-o', WORK + '/c')
+            proof = trac('certificate', '--donor', donor, '--year', str(year), '-o', WORK + '/c',
+                         '--confirm', 'same_person')
             same(donor, (proof['arrived'], proof['erased']),
                  (len(gifts), sum(map(is_erased, gifts))))
 

@@ -87,7 +87,7 @@ edit_public() {
 	local earlier=$public size
 	size=$(field lac own_size)
 	[ "$public" = everyone ] && public=low_income || public=everyone
-	lac edit "$serial" "public=$public" "department=$department"
+	lac edit "$serial" mode=donation "public=$public" "department=$department"
 	remember
 	last_edit[$serial]="lac/$size-$((size + 1)) $earlier"
 }
@@ -149,7 +149,7 @@ complete_all() {
 	trac lac stock --step incomplete --json >"$WORK/incomplete"
 	for serial in $(jq -r '.devices[].device' "$WORK/incomplete" | sort); do
 		read -r date department public <<<"${truth[$serial]}"
-		lac edit "$serial" "public=$public" "department=$department"
+		lac edit "$serial" mode=donation "public=$public" "department=$department"
 		remember
 	done
 }
@@ -210,7 +210,7 @@ restore
 serial=LAC1000001
 read -r date department public <<<"${truth[$serial]}"
 public=everyone
-lac edit $serial public=everyone
+lac edit $serial mode=donation public=everyone
 remember
 next_month
 

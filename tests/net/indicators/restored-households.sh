@@ -80,8 +80,8 @@ go_to 2027-04-05
 incomplete LAC000000{B,C,D,E,F}
 
 say "an edit adds an unreported household, and does not repeat a reported one"
-trac lac edit LAC000000E public=low_income >/dev/null
-trac lac edit LAC000000B public=low_income >/dev/null
+trac lac edit LAC000000E mode=donation public=low_income >/dev/null
+trac lac edit LAC000000B mode=donation public=low_income >/dev/null
 incomplete LAC000000{C,D,F}
 report_on 2027-05-12
 hub_counts 2027-03 4 at_least # Nobody knows whether the edit agrees with the first report.
@@ -90,7 +90,7 @@ assert_json '.workshops[0].missing | test("1 hand-over of a past month")' \
 	trac authority workshops --json
 
 say "a household that is completed after the report of its month is added"
-trac lac edit LAC000000F public=low_income >/dev/null
+trac lac edit LAC000000F mode=donation public=low_income >/dev/null
 report_on 2027-05-13
 hub_counts 2027-04 2 exact
 
@@ -103,7 +103,7 @@ report_on 2027-06-03
 hub_counts 2027-03 3 at_least
 
 say "once the month is complete again, the hub has the workshop's own count"
-trac lac edit LAC000000Z public=everyone >/dev/null
+trac lac edit LAC000000Z mode=donation public=everyone >/dev/null
 incomplete
 report_on 2027-07-03
 hub_counts 2027-03 3 exact

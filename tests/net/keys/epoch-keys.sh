@@ -75,7 +75,7 @@ if trac alpha erase --name Kowalczyk --yes >"$WORK/out" 2>&1; then fail "a close
 grep -q "alpha/0\. That event .* can no longer be changed" "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha SERIAL0004
-trac authority member rotate "$WORK/rotation" >/dev/null
+trac authority member rotate --yes "$WORK/rotation" >/dev/null
 wait_for 20 "what waited is published with the new key" proved SERIAL0004
 start beta
 holds() { grep -q '"proved": *1' <(trac beta show "$1" --json); }

@@ -20,7 +20,7 @@ has_new_keys() { [ ! -e "$WORK/$1/keys/sign.key.next" ]; }
 # rotate NAME: replaces the keys of a connected member
 rotate() {
 	wait_for 20 "$1 requests new keys" trac "$1" member rotate -o "$WORK/$1.rotate"
-	exits 0 trac authority member rotate "$WORK/$1.rotate"
+	exits 0 trac authority member rotate --yes "$WORK/$1.rotate"
 	wait_for 20 "$1 uses its new keys" has_new_keys "$1"
 }
 # publishes NAME SERIAL: a new event of that node must reach the authority

@@ -20,7 +20,7 @@ refused() { # WORD COMMAND...
 # rotate SERIAL SIZE: changes the keys and publishes an event with the new ones
 rotate() {
 	trac alpha member rotate -o "$WORK/rotation" >/dev/null
-	trac authority member rotate "$WORK/rotation" >/dev/null
+	trac authority member rotate --yes "$WORK/rotation" >/dev/null
 	receive alpha "$1"
 	wait_for 20 "published with the new key" field_is authority entries "$2"
 	rm "$WORK/rotation"

@@ -103,7 +103,7 @@ trac authority member succession -o succession >/dev/null
 known=
 unchanged authority member succession -o missing/succession
 unchanged authority member succeed succession
-"$BIN/trac" guardian sign succession --key guardian.key >/dev/null
+"$BIN/trac" guardian sign --yes succession --key guardian.key >/dev/null
 rm authority/keys/*.next
 trac authority member succession -o other >/dev/null
 known=
@@ -147,7 +147,7 @@ trac authority member epoch epoch >/dev/null
 stop alpha
 unchanged authority member epoch epoch
 unchanged authority member revoke beta --reason retired
-unchanged authority member rotate rotation
+unchanged authority member rotate --yes rotation
 grep -q 'ask for a new one' err || fail "$(cat err)"
 start alpha
 wait_for 20 "the new epoch" field_is alpha epoch 2

@@ -30,10 +30,10 @@ field_is alpha quarantine true || fail "two nodes may sign"
 
 say "the thief outdates the request, and writes another"
 publishes thief STOLEN0002
-refused 77 'add --stolen' trac authority member rotate "$WORK/rotation"
+refused 77 'add --stolen' trac authority member rotate --yes "$WORK/rotation"
 exits 0 trac thief member rotate -o "$WORK/forged"
-says 'since the request: 1.' trac authority member rotate "$WORK/rotation" --stolen
-refused 2 "its present key" trac authority member rotate "$WORK/forged" --stolen
+says 'since the request: 1.' trac authority member rotate --yes "$WORK/rotation" --stolen
+refused 2 "its present key" trac authority member rotate --yes "$WORK/forged" --stolen
 wait_for 20 "alpha publishes what waited" shows authority SERIAL0002
 assert_json '.forks == []' trac authority evidence --json
 

@@ -18,7 +18,7 @@ receive alpha SERIAL0001
 wait_for 20 "the event is published" field_is authority entries 1
 cp "$WORK/alpha/keys/sign.key" "$WORK/replaced.key"
 trac alpha member rotate -o "$WORK/rotation" &>/dev/null
-trac authority member rotate "$WORK/rotation" >/dev/null
+trac authority member rotate --yes "$WORK/rotation" >/dev/null
 wait_for 20 "alpha uses its new key" test ! -e "$WORK/alpha/keys/sign.key.next"
 stop alpha
 start_hubs lille

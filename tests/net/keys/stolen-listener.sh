@@ -12,7 +12,7 @@ cd "$(dirname "$0")/../../.."
 
 request_keys() { wait_for 60 "pont requests new keys" trac pont member rotate -o "$WORK/request"; }
 approve_keys() {
-	exits 0 trac authority member rotate "$WORK/request" --stolen
+	exits 0 trac authority member rotate --yes "$WORK/request" --stolen
 	wait_for 60 "pont uses its new keys" test ! -e "$WORK/pont/keys/sign.key.next"
 }
 # add_peer NAME: makes that workshop a peer of pont, which is then its only contact

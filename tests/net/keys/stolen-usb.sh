@@ -44,7 +44,7 @@ exits 0 trac alpha sync --sign --yes "$WORK/drive"
 carry alpha drive
 exits 0 trac alpha member rotate -o "$WORK/drive/rotation"
 receive alpha SERIAL0003
-exits 0 trac authority member rotate "$WORK/drive/rotation"
+exits 0 trac authority member rotate --yes "$WORK/drive/rotation"
 carry alpha drive
 has_new_keys alpha || fail "the approval did not arrive by USB drive"
 shows authority SERIAL0003 || fail "the drive does not work with the new keys"

@@ -48,7 +48,7 @@ name_guardian() {
 prepare_succession() {
 	rm -f "$WORK/succession"
 	trac authority member succession -o "$WORK/succession" -q
-	"$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian" -q
+	"$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian" -q
 }
 complete_succession() {
 	exits 0 trac authority member succeed "$WORK/succession"

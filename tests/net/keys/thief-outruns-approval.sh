@@ -33,7 +33,7 @@ start authority unshare -rn
 receive thief STOLEN0001
 wait_for 20 "alpha has the entry" field_is alpha published_size 2
 wait_for 20 "the hub has cosigned it" is_cosigned lille STOLEN0001
-assert_json '.from == 1' trac authority member rotate "$WORK/rotation" --stolen --json
+assert_json '.from == 1' trac authority member rotate --yes "$WORK/rotation" --stolen --json
 stop authority
 start authority
 

@@ -151,14 +151,14 @@ def name_guardian():
 
 def propose_successor():
     return (run(authority, 'member', 'succession', '-o', 'succession.txt')
-            or run(pont, 'guardian', 'sign', '--key', 'guardian.key', 'succession.txt'))
+            or run(pont, 'guardian', 'sign', '-y', '--key', 'guardian.key', 'succession.txt'))
 
 
 PROCEDURES = {
     'restore': [lambda: lose_machine(lac),
                 lambda: end_quarantine(lac)],
     'rotate': [lambda: run(lac, 'member', 'rotate', '-o', 'lac.rotate'),
-               lambda: run(authority, 'member', 'rotate', 'lac.rotate')],
+               lambda: run(authority, 'member', 'rotate', '--yes', 'lac.rotate')],
     'retire': [ship_stock,
                lambda: revoke('--reason', 'retired'),
                lambda: take_over(SHIPPED)],

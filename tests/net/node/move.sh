@@ -19,7 +19,6 @@ follow() {
 	read -ra words <<<"${command#sudo }"
 	case ${words[*]} in
 	'systemctl disable --now tracd') stop "$2" ;;
-	*--keys*) exits 0 trac "$2" "${words[@]:1}" "${SEALED[@]}" ;;
 	*) exits 0 trac "$2" "${words[@]:1}" ;;
 	esac
 }
@@ -31,8 +30,10 @@ move_computer() {
 	local drive home
 	drive=$(mktemp -dp "$WORK" .driveXXX) home=.$1.$RANDOM
 	follow "$MOVE" "$1" 'sudo systemctl disable --now tracd'
-	follow "$MOVE" "$1" 'sudo trac backup --keys DIR' DIR="$drive"
-	follow 'operation.md#Restore a lost node' "$home" 'sudo trac restore --keys DIR' DIR="$drive"
+	follow "$MOVE" "$1" 'sudo trac backup DIR' DIR="$drive"
+	write_code "$1"
+	follow 'operation.md#Restore a lost node' "$home" 'sudo trac restore --from DIR' \
+		DIR="$drive --passphrase-file $WORK/$1.code"
 	rm -rf "${WORK:?}/$1" "$WORK/$1.fence"
 	ln -s "$home" "$WORK/$1"
 	saved "$1"

@@ -15,4 +15,4 @@ for language in en fr; do
 done
 stop authority
 refused 78 "$advice" "$BIN/tracd" --home "$WORK/authority"
-says keep_prices "$BIN/tracd" --print-sample
+says move_hand_overs "$BIN/tracd" --print-sample

@@ -59,14 +59,18 @@ echo 'nonsense = 1' >>"$TRAC_HOME/tracd.conf"
 refused 1 nonsense "$BIN/tracd-run" --background
 sed -i /nonsense/d "$TRAC_HOME/tracd.conf"
 exits 0 "$BIN/tracd-run" --background
-# The process at the other end of the socket is tracd.
-PIDS+=("$(/usr/bin/python3 -c 'import socket, struct, sys
-s = socket.socket(socket.AF_UNIX)
-s.connect(sys.argv[1])
-print(struct.unpack("3i", s.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[0])' \
-	"$TRAC_HOME/tracd.sock")")
 exits 0 "$BIN/tracd-run" --background
 wait_for 60 "its backup" trac alone restore --check "$TRAC_HOME.backups"
-kill "${PIDS[-1]}"
+daemon() { say "$(<"$TRAC_HOME/store/writer.lock")"; }
+PIDS+=("$(ps -o ppid= -p "$(daemon)" | tr -d ' ')")
 say "${PIDS[-1]}" >"$WORK/lille/pid"
+
+say "after each crash, tracd starts again a little later"
+for delay in 1 2; do
+	kill -KILL "$(daemon)"
+	wait_for 30 "the crash is logged" grep -q "status 137, .* again in $delay s" "$TRAC_HOME.log"
+	wait_for 30 "the node answers" trac alone status
+done
+kill "${PIDS[-1]}"
 wait_for 30 "it has ended" has_ended
+says stopped tail -n 1 "$TRAC_HOME.log"

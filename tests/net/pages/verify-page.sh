@@ -94,7 +94,7 @@ answered "$WORK/first" no 'not signed by the authority'
 say "keys are rotated, and the log goes on in a second epoch"
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha 5CG7XK2 lot=LOT-2
-trac authority member rotate "$WORK/rotation" >/dev/null
+trac authority member rotate --yes "$WORK/rotation" >/dev/null
 wait_for 60 "the new key signs" proved 5CG7XK2 2
 stop alpha
 rm -r "$WORK/alpha.fence"
@@ -115,7 +115,7 @@ for i in 1 2; do "$BIN/trac" guardian init "$NETWORK" "$WORK/guardian$i" >"$WORK
 trac authority guardian name 2 "$(cat "$WORK/guardian1.vkey")" "$(cat "$WORK/guardian2.vkey")" \
 	>/dev/null
 trac authority member succession -o "$WORK/succession" >/dev/null
-for i in 1 2; do "$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian$i" >/dev/null; done
+for i in 1 2; do "$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian$i" >/dev/null; done
 trac authority member succeed "$WORK/succession" >/dev/null
 record beta 5CG7XK3
 wait_for 60 "beta is heard of" proved 5CG7XK3 1

@@ -86,7 +86,7 @@ wait_for 20 "metz holds it" erased
 works trac beta record --quiet data_erased "${wipe[@]}" result=failure
 works trac beta show 5CG0000004
 says 'S4EUNX0004: DATA ON IT'
-works trac authority member rotate "$WORK/rotation"
+works trac authority member rotate --yes "$WORK/rotation"
 
 say "with the cable pulled"
 send 5CG0000002

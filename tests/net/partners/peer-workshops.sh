@@ -81,7 +81,7 @@ for hub in lille metz; do wait_for 60 "$hub has it" holds $hub rive 1; done
 
 say "the log of a peer is not pruned until the peering is undone, even after a change of keys"
 trac rive member rotate -o "$WORK/rotate" &>/dev/null
-trac authority member rotate "$WORK/rotate" >/dev/null
+trac authority member rotate --yes "$WORK/rotate" >/dev/null
 each joined pont rive
 receive rive 5CG0000007
 for name in pont lille metz; do wait_for 60 "$name has the event" holds $name rive 2; done

@@ -25,7 +25,7 @@ names_backup() {
 }
 # link NODE TAG SERIAL
 link() {
-	record "$1" identity_linked a.kind=asset_tag a.value="$2" a.scope=21590350100017 \
+	record "$1" identity_linked a.kind=label a.value="$2" a.scope=21590350100017 \
 		b.kind=serial b.value="$3" b.maker=HP direction=link
 }
 knows() { grep -q -- "$2" <(trac lille show "$1" --json); }
@@ -41,12 +41,12 @@ for name in alpha beta; do
 done
 
 say "two workshops know a lot and a sticker by a name; one wipe is known by the sticker alone"
-device=(serial=5CG8SHARE1 maker=HP asset_tag="PC-$NAME" scope=21590350100017)
+device=(serial=5CG8SHARE1 maker=HP label="PC-$NAME" scope=21590350100017)
 record alpha received "${device[@]}" origin=external donor_type=company device_type=laptop lot="$NAME"
 record beta identified "${device[@]}" device_type=laptop lot="$NAME"
 failed=(medium.type=ssd level=purge technique=ata_secure_erase tool=nwipe verification=full
 	result=failure)
-record beta data_erased asset_tag="PC-$NAME" scope=21590350100017 medium.serial=S4XNAME1 \
+record beta data_erased label="PC-$NAME" scope=21590350100017 medium.serial=S4XNAME1 \
 	"${failed[@]}"
 link beta "PC-$NAME" 5CG8SHARE1
 wait_for 20 "lille holds all" field_is lille entries 4
@@ -116,7 +116,7 @@ for pair in alpha:saved beta:plain; do
 done
 
 say "what only a name ties to a device cannot go before the serial does so"
-tag=(asset_tag="Poste-$NAME" scope=21590350100017)
+tag=(label="Poste-$NAME" scope=21590350100017)
 record alpha received "${tag[@]}" origin=external donor_type=company device_type=laptop
 record beta data_erased "${tag[@]}" medium.serial=S4XNAME2 "${failed[@]}"
 wait_for 20 "lille has both" knows_all lille alpha beta

@@ -75,9 +75,7 @@ trac lille show "$given" --proof "$WORK/new.bundle" >/dev/null
 trac beta verify "$WORK/old.bundle" >/dev/null
 trac beta verify "$WORK/new.bundle" --known "$WORK/old.bundle" >"$WORK/out" || fail "$(<"$WORK/out")"
 
-say "prices stay, too, when that is switched on: the cap is judged at the workshop alone"
-echo 'keep_prices = "yes"' >>"$WORK/alpha/tracd.conf"
-trac alpha reload >/dev/null
+say "prices stay, too: the cap is judged at the workshop alone"
 for sold in 1:solidarity_sale:450 2:solidarity_sale:40 3:donation:0 4:rental:5; do
 	IFS=: read -r i mode price <<<"$sold"
 	pc=(serial="5CGPRICE$i" maker=HP)

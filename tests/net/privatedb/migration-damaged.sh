@@ -36,6 +36,9 @@ for file in "${files[@]}"; do
 	cmp "$WORK/${file#*/}.damaged" "$home/bench/damaged/${file#*/}".* || fail "$file is not kept"
 	assert_json "any(.alerts[]; tostring | test(\"damaged.*${file#*/}\"))" trac alpha status --json
 done
+saved alpha
+wait_for 30 "only the damage is left" json_matches 'all(.alerts[]; tostring | test("recovery") | not)' \
+	trac alpha status --json
 exits 74 trac alpha doctor
 # at_least TABLE ROWS
 at_least() {

@@ -19,7 +19,6 @@ page() { curl -sL -b "$WORK/jar" "$site$1" "${@:2}"; }
 
 make_authority
 make_node workshop alpha --commune 31555
-echo 'keep_prices = "yes"' >>"$WORK/alpha/tracd.conf"
 start alpha
 token=$(new_token alpha erp names,documents)
 for i in 1 2 3; do receive alpha 5CG800000$i; done

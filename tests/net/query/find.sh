@@ -94,7 +94,7 @@ done
 grep -q 'trac alarms' <(trac beta status) || fail "status says nothing: $(trac beta status)"
 grep -q "$given" <(trac beta alarms --detail) || fail "no reference: $(trac beta alarms --detail)"
 trac beta alarms >"$WORK/out"
-for words in '^2 alarms' 'disk S3Z9NB0K11 left without a valid wipe: given' \
+for words in '^2 alarms' 'disk S3Z9NB0K11 left without a valid wipe: made available' \
 	'serial 5CD1230XYZ' '^To do: '; do
 	grep -q "$words" "$WORK/out" || fail "alarms do not say \"$words\": $(cat "$WORK/out")"
 done

@@ -66,7 +66,8 @@ households() {
 }
 say "the saved sums follow a changed household, a correction, a kill and a recount"
 households 538
-exits 0 trac alpha backup "$WORK/earlier"
+exits 0 trac alpha backup "$WORK/saved"
+exits 0 trac earlier restore --from "$WORK/saved" --keys "$WORK/alpha/keys"
 exits 0 trac alpha household "$(serial 20)" public=everyone
 households 537
 exits 0 trac alpha record corrected target="$(data 'print(d.event_id(100, 5))')" reason=did_not_occur
@@ -78,7 +79,7 @@ assert_json '.different == 0' trac alpha indicators I03 --recompute --json
 
 say "an earlier private database has the old household, and the log still has the correction"
 stop alpha
-cp "$WORK/earlier/private.db" "$db"
+cp "$WORK/earlier/bench/private.db" "$db"
 start alpha
 households 537
 check_all

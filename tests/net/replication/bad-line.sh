@@ -79,7 +79,7 @@ stop beta
 say "the guardians replace the key, and lille vouches for what goes on"
 trac authority member succession -o "$WORK/succession" >/dev/null
 for i in 1 2; do
-	"$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian$i" >/dev/null
+	"$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian$i" >/dev/null
 done
 trac authority member succeed "$WORK/succession" >/dev/null
 for name in lille lyon; do

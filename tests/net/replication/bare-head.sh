@@ -94,7 +94,7 @@ grep -q 'ask its guardians' "$WORK/err" || fail "trac says: $(cat "$WORK/err")"
 say "the guardians replace the key"
 trac authority member succession -o "$WORK/succession" >/dev/null
 for i in 1 2; do
-	"$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian$i" >/dev/null
+	"$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian$i" >/dev/null
 done
 trac authority member succeed "$WORK/succession" >/dev/null
 start delta

@@ -124,7 +124,7 @@ for node in lille lyon authority beta; do
 		json_has "$node" $serial '"contested":true' || fail "$node cannot show $serial"
 	done
 done
-if trac authority member rotate "$WORK/rotation" >/dev/null 2>"$WORK/refusal"; then
+if trac authority member rotate --yes "$WORK/rotation" >/dev/null 2>"$WORK/refusal"; then
 	fail "new keys leave a head of the evidence without a key"
 fi
 grep 'start a new log' "$WORK/refusal" >/dev/null || fail "rotate says: $(cat "$WORK/refusal")"

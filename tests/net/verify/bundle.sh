@@ -92,7 +92,7 @@ said '1 of 3 entries are not proved'
 short 2 "$WORK/pending"
 said '^Do NOT rely on this file'
 said '^Beware:  *events that their author has not signed yet: 1'
-trac authority member rotate "$WORK/rotation" >/dev/null
+trac authority member rotate --yes "$WORK/rotation" >/dev/null
 wait_for 60 "the new key signs" shows authority '"proved":3'
 bundle authority rotated
 is 0 "$WORK/rotated"
@@ -115,7 +115,7 @@ for i in 1 2; do "$BIN/trac" guardian init "$NETWORK" "$WORK/guardian$i" >"$WORK
 trac authority guardian name 2 "$(cat "$WORK/guardian1.vkey")" "$(cat "$WORK/guardian2.vkey")" \
 	>/dev/null
 trac authority member succession -o "$WORK/succession" >/dev/null
-for i in 1 2; do "$BIN/trac" guardian sign "$WORK/succession" --key "$WORK/guardian$i" >/dev/null; done
+for i in 1 2; do "$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian$i" >/dev/null; done
 trac authority member succeed "$WORK/succession" >/dev/null
 bundle authority succeeded
 is 2 "$WORK/succeeded"

@@ -91,7 +91,7 @@ def true_list(query):
 
 
 def check_lists(shop):
-    api = new_client('erp', 'read')
+    api = new_client('erp', 'read,names')
     asked = set()
     for address in QUERIES:
         query = dict(urllib.parse.parse_qsl(address))

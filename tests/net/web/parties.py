@@ -74,8 +74,8 @@ def check_years(shop):
     arrive(shop, 'Marc Ancien', '8CC2000BBB', f'{YEAR - 1}-06-15')
     arrive(shop, 'Zoé Récente', '8CC3000CCC', f'{YEAR - 1}-03-15')
     assert re.search('Récente.*Ancien', text(shop.main('/donors'))), 'the latest gift is first'
-    yearly = certify(shop, '--donor', 'Zoé Récente', '--year', str(YEAR - 1))
-    assert yearly['may_join_namesakes'], yearly
+    expect('name="same_person"', shop.main(
+        f'/donors/{urllib.parse.quote("Zoé Récente")}?year={YEAR - 1}'))
     made = answer(shop, 'receipt', '--donor', 'Marc Ancien', '-o', shop.work + '/old.pdf')
     assert certify(shop, '--receipt', made['receipt'])['year'] == YEAR - 1
     proposed = YEAR - (time.strftime('%m') == '01')

@@ -94,6 +94,20 @@ static void model_becomes(const char *model, const char *wanted)
 	unpack_free(e);
 }
 
+static bool leaves_as(Trac__IdentifierKind kind, const char *value)
+{
+	struct home h;
+	Trac__Event *e = left("received", "serial=5CG8301XYZ maker=HP origin=network", &h);
+	const struct leaving how = at_home(&h);
+	char *const serial = e->device[0]->value;
+	e->device[0]->kind = kind;
+	e->device[0]->value = (char *)value;
+	const bool leaves = leaves_only(e, &how) == 0;
+	e->device[0]->value = serial;
+	unpack_free(e);
+	return leaves;
+}
+
 static void numbers_of_makers_leave(void **state)
 {
 	static const char *const number[] = {
@@ -113,11 +127,13 @@ static void numbers_of_makers_leave(void **state)
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof number / sizeof *number; i++) {
-		if (!leaves_as_number(number[i]))
+		if (!leaves_as(TRAC__IDENTIFIER_KIND__LABEL, number[i]))
 			fail_msg("%s stays", number[i]);
+		if (leaves_as(TRAC__IDENTIFIER_KIND__ASSET_TAG, number[i]))
+			fail_msg("the inventory number %s leaves", number[i]);
 	}
 	for (size_t i = 0; i < sizeof name / sizeof *name; i++) {
-		if (leaves_as_number(name[i]))
+		if (leaves_as(TRAC__IDENTIFIER_KIND__LABEL, name[i]))
 			fail_msg("%s leaves", name[i]);
 	}
 }
