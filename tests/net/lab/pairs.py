@@ -75,7 +75,7 @@ def follow_advice():
         if says('trac reload'):
             run(node, 'reload')
             check_restart(node)
-        if says('back up (the )?keys/? now|make a backup now'):
+        if says('back up (the )?keys/? now|make a backup now|run trac backup DIR'):
             back_up(node)
         if says('trac backup --confirm-code'):
             node.confirm_code()
@@ -205,7 +205,8 @@ def find_miscounts(server):
 def check_law():
     check_publishing(remaining())
     check_statement()
-    expect(retry(lambda: not attend(), PATIENCE_S), 'no alert stays')
+    is_calm = retry(lambda: not attend(), PATIENCE_S)
+    expect(is_calm, 'no alert stays', is_calm or attend())
     expect(retry(lambda: all([is_certified(node) for node in remaining()]), PATIENCE_S),
            'the certificates verify')
     is_true = retry(lambda: not any(map(find_miscounts, servers)), PATIENCE_S)

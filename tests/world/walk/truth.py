@@ -547,7 +547,8 @@ class World:
                 step.act != 'disk_removed')
         self.end_alarms_of_overlooked(thing)
         if thing.cycles and thing.cycle.weak_declaration and not self.holds_data(thing):
-            self.on_ready(thing.cycle.weak_declaration, thing)
+            cycle = thing.cycle
+            cycle.declaration, cycle.weak_declaration = cycle.weak_declaration, None
 
     def end_alarms_of_overlooked(self, thing):
         """An alarm ends when all recorded disks are clean. A disk that is found afterwards, in a
@@ -747,7 +748,7 @@ class World:
         if not with_data:
             cycle.declaration, cycle.weak_declaration, cycle.needs_declaration = step, None, False
         elif all(disk.strength is not None for disk in with_data):
-            cycle.weak_declaration = step
+            cycle.declaration, cycle.weak_declaration, cycle.needs_declaration = None, step, False
 
     @staticmethod
     def on_locked(step, thing):

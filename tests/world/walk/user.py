@@ -411,7 +411,7 @@ class Story:
         """A device comes from the other workshop, and a script records the number that it has."""
         kind = 'imei' if step.thing in PHONES else 'serial'
         node.insist('record', 'received', f'{kind}={self.real(step.thing)}', 'origin=network',
-                    f'date={step.day}')
+                    f'maker={MAKER}', f'date={step.day}')
 
     def close_delivery(self, node, step):
         """The button puts the missing devices of one donor on the tray."""
