@@ -120,7 +120,7 @@ static int check_events(const struct new_backup *new, const char *folder, struct
 {
 	char file[PATH_MAX];
 	struct buffer text = { .max = BACKUP_TOLD_MAX };
-	struct description old;
+	struct description old = { .store = NULL };
 	int rc = made_path(folder, "data.mdb", file, f);
 	if (rc == 0 && made_exists(folder, SEALED_BACKUP)) {
 		rc = coverage_read(folder, &text, &old, f);

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/typed_text.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
+#include "cli/core/output/typed_text.h"
 #include "store/private/db.h"
 
 /* Bytes of a text in a body. */

@@ -16,7 +16,7 @@ start lac
 arrive lac 5CG1000AA1 02
 wipe lac 5CG1000AA1 03 success
 settle
-certify() { trac lac certificate --donor $DONOR --year 2026 -o "$WORK/out.pdf" --json "$@"; }
+certify() { trac lac certificate --donor $DONOR --year 2026 -o "$WORK/out.pdf" --json; }
 assert_json '.erased == 1' certify
 
 descendants() { for child in $(pgrep -P "$1"); do say "$child" && descendants "$child"; done; }

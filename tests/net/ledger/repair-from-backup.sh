@@ -16,7 +16,8 @@ FAILED=5CG1000AA1 OTHER=8CC7654XYZ LATER=PF3QRS9876
 damage() {
 	local offset
 	stop lac
-	for offset in $(grep -abo "$1" "$WORK/lac/store/data.mdb" | cut -d: -f1); do
+	mapfile -t offsets < <(grep -abo "$1" "$WORK/lac/store/data.mdb" | cut -d: -f1)
+	for offset in "${offsets[@]}"; do
 		printf '%b' "${2:-X}" |
 			dd of="$WORK/lac/store/data.mdb" bs=1 seek="$offset" conv=notrunc status=none
 	done
@@ -40,8 +41,8 @@ fail_wipe() { trac lac record -q wiped "$1" failed "tool=$2" date=2026-03-04; }
 trac lac init standalone --name lac --commune 31555 >/dev/null
 start lac
 for serial in $FAILED $OTHER; do
-	arrive lac $serial 02
-	wipe lac $serial 03 success
+	arrive lac "$serial" 02
+	wipe lac "$serial" 03 success
 done
 fail_wipe $FAILED badblocks
 trac lac backup -q "$WORK/days" --keep 7
