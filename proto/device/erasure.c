@@ -31,7 +31,8 @@ struct device_erasure device_erasure(const struct lives *all, const struct life 
 							   ? find_method(l, d)
 							   : METHOD_ANY;
 		enum erasure_method *to = disk_is_open(d) ? &out.method : &met;
-		*to = method > *to ? method : *to;
+		if (method > *to)
+			*to = method;
 	}
 	if (!has_open_disk)
 		out.method = met;

@@ -113,7 +113,7 @@ int staging_open(struct staging *s, const char *home, uint64_t bytes, struct fau
 		f, FAULT_FULL,
 		"this backup needs %llu MB of temporary space, which neither %.150s nor "
 		"%.150s has. Free some space, or set TMPDIR to a directory on a larger disk",
-		(unsigned long long)(needed / 1000000 + 1), home, place[1]);
+		(unsigned long long)needed / 1000000 + 1, home, place[1]);
 }
 
 void staging_close(struct staging *s)
