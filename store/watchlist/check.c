@@ -8,7 +8,7 @@
 #include "store/watchlist/watchlist.h"
 
 struct watch_sum {
-	uint64_t of_devices;
+	struct watches of_devices; /* those that have a row */
 	uint64_t rows[WATCH_KINDS];
 	uint64_t member_rows, member_counts;
 	const char *problem;
@@ -20,27 +20,36 @@ static void bad(struct watch_sum *s, const char *what)
 	s->problem = s->problem ? s->problem : what;
 }
 
-/* Checks that each watch of a device has a row. */
+/* A large device keeps the alarms of all events that it has met. Some can be those of another
+ * device, which may have ended them since. */
+static void check_device(struct txn *t, struct span row, struct watch_sum *s)
+{
+	struct watches own = { 0 };
+	struct span unused;
+	if (row.size == 0 || !watches_read(&own, row))
+		bad(s, FAULT_WORDS("a device's row in a watchlist (a list of devices "
+				   "that need attention) is damaged"));
+	for (unsigned i = 0; i < own.count; i++) {
+		const struct span key = { own.key[i], WATCH_KEY_SIZE };
+		if (txn_get(t, TABLE_WATCH, key, &unused))
+			watches_read(&s->of_devices, key);
+		else if (key.data[0] == WATCH_LARGE || !watches_have(&own, WATCH_LARGE))
+			bad(s, FAULT_WORDS("a device is missing from a watchlist (a list of "
+					   "devices that need attention)"));
+	}
+	watches_clear(&own);
+}
+
 static void check_devices(struct txn *t, struct watch_sum *s)
 {
 	static const uint8_t prefix = ROW_WATCHES;
-	struct span key, value, v;
+	struct span key, value;
 	struct walk w;
 	walk_begin(&w, t, TABLE_DEVICES, (struct span){ &prefix, 1 });
-	while (walk_next(&w, &key, &value)) {
-		if (value.size == 0 || value.size % WATCH_KEY_SIZE != 0)
-			bad(s, FAULT_WORDS("a device's row in a watchlist (a list of devices "
-					      "that need attention) is damaged"));
-		for (size_t at = 0; at + WATCH_KEY_SIZE <= value.size; at += WATCH_KEY_SIZE) {
-			struct span row = { value.data + at, WATCH_KEY_SIZE };
-			s->of_devices++;
-			if (!txn_get(t, TABLE_WATCH, row, &v))
-				bad(s, FAULT_WORDS(
-					"a device is missing from a watchlist (a list of devices "
-					"that need attention)"));
-		}
-	}
+	while (walk_next(&w, &key, &value))
+		check_device(t, value, s);
 	walk_end(&w);
+	watches_sort(&s->of_devices);
 }
 
 /* Checks that the event of each row is held. */
@@ -83,8 +92,9 @@ const char *watchlist_check(struct txn *t)
 	if (s.member_rows != s.member_counts)
 		bad(&s, FAULT_WORDS("the stored count of a watchlist (a list of devices that "
 				       "need attention) does not match its rows"));
-	if (s.of_devices != rows + s.member_rows)
+	if (s.of_devices.count != rows + s.member_rows)
 		bad(&s, FAULT_WORDS("a watchlist (a list of devices that need attention) refers "
 				       "to an unknown device"));
+	watches_clear(&s.of_devices);
 	return s.problem;
 }

@@ -11,6 +11,7 @@
 #include "proto/event/event.h"
 #include "proto/history/history.h"
 #include "proto/wire/unpack.h"
+#include "store/db/schema.h"
 #include "store/derived/derived.h"
 #include "store/upkeep/check.h"
 #include "tests/unit/events.h"
@@ -352,6 +353,45 @@ static void damage_is_named(void **state)
 	assert_true(r.bad > 0);
 }
 
+/* Writes the watches of a second device: a large one, which has met the events of the first. */
+static void add_large_device(void)
+{
+	const uint8_t prefix = ROW_WATCHES, device[] = { ROW_WATCHES, 0, 0, 9, 0, 0, 0, 0, 0 };
+	struct watches large = { 0 }, all = { 0 };
+	struct span key, value;
+	struct walk w;
+	struct txn *t = must_begin(it.s, true);
+	walk_begin(&w, t, TABLE_DEVICES, (struct span){ &prefix, 1 });
+	assert_true(walk_next(&w, &key, &value) && watches_read(&all, value));
+	walk_end(&w);
+	assert_int_equal(watches_add(&large, WATCH_LARGE, START_MS, it.at[0]), 0);
+	watches_replace(t, &(struct watches){ 0 }, &large);
+	assert_true(watches_read(&all, watches_span(&large)));
+	txn_put(t, TABLE_DEVICES, (struct span){ device, sizeof device }, watches_span(&all));
+	must_commit(t);
+	watches_clear(&large);
+	watches_clear(&all);
+}
+
+static void expect_sound_watches(void)
+{
+	struct txn *t = must_begin(it.s, false);
+	assert_null(watchlist_check(t));
+	txn_abort(t);
+}
+
+static void a_large_device_may_repeat_the_watch_of_another(void **state)
+{
+	(void)state;
+	say(0, 0, "transfer_sent", A "recipient=beta nature=ownership");
+	catch_up(100);
+	add_large_device();
+	expect_sound_watches();
+	say(1, 1, "received", A "origin=network");
+	catch_up(100);
+	expect_sound_watches();
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -361,6 +401,7 @@ int main(void)
 		TEST(a_disk_carries_its_watch_to_another_device),
 		TEST(watches_equal_one_fold_of_all),
 		TEST(damage_is_named),
+		TEST(a_large_device_may_repeat_the_watch_of_another),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
