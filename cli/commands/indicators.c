@@ -379,7 +379,7 @@ const struct verb verb_indicators = {
 		"   \"status\": \"exact\", \"at_least\" or \"unknown\", \"unattributed\": N,\n"
 		"   \"percent\": string, for percentages}], \"computed\": time, \"entries\": N, \"missing\": N,\n"
 		" \"not_said_to_whom\": N devices missing from household indicators,\n"
-		" \"unattributed\": N hand-overs that no monthly report covers yet, or null,\n"
+		" \"unattributed\": N hand-overs that no total covers yet, or null,\n"
 		" \"reporting\": N, \"known\": N, \"horizon\": [{\"log\", \"known\": N, \"held\": N}],\n"
 		" " COMPLETE_JSON "}",
 	.option = option, .paged = true, .run = run,

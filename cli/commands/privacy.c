@@ -84,11 +84,8 @@ const struct verb verb_privacy = {
 		     "you must decide on are highlighted. To answer a person who asks what data "
 		     "you hold\n"
 		     "about them, run trac privacy person.\n\n"
-		     "The operator of a hub, or the authority, can deduce one household's "
-		     "situation from a\n"
-		     "small monthly total or from a correction. The register and the notice for "
-		     "beneficiaries\n"
-		     "state this, and the agreement forbids it.\n\n"
+		     "The register, the agreement and the notice for beneficiaries state what the\n"
+		     "operator of a hub can deduce from the totals of households.\n\n"
 		     "Example:\n"
 		     "  trac privacy register -o register.html"),
 	.option = document_options,

@@ -68,8 +68,8 @@ static const char *closing_text(bool forget, bool is_logged)
 			 "household details listed above, because the shared log contains those "
 			 "details. trac doctor explains how to redact them.");
 	return _("The recipient's name is deleted. The household details are no longer shown, but "
-		 "this workshop still needs them for its monthly totals. They will be deleted once "
-		 "the totals are sent to the hubs, on the 3rd of the month after the hand-over. "
+		 "this workshop still needs them for its totals. They will be deleted on the 3rd "
+		 "of the month after the hand-over. "
 		 "Other members can still read the rest of the event, as listed above.");
 }
 
@@ -376,6 +376,22 @@ static int correct(struct context *c, const struct arguments *a, struct fault *f
 	return rc;
 }
 
+static bool changes_only_name(const struct arguments *a)
+{
+	return a->count == 2 && !strncmp(a->operand[1], "person=", strlen("person="));
+}
+
+extern const struct verb verb_edit;
+
+/* Any other detail changes a total, so hubs must see a correction in the log. */
+static int edit_quietly(const struct context *c, const struct arguments *a, struct fault *f)
+{
+	struct context quiet = *c;
+	quiet.quiet = true;
+	quiet.json = false;
+	return verb_edit.run(&quiet, a, f);
+}
+
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	const bool forget = given(a, "forget"), audit = given(a, "audit"),
@@ -389,7 +405,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		return audit ? audit_write(c, a, f) : audit_check(c, given(a, "check"), f);
 	if (forget && a->count > 1)
 		return fault_set(f, FAULT_USAGE, "--forget cannot be combined with FIELD=VALUE");
-	if (a->count > 1 && correct(c, a, f) < 0)
+	if (a->count > 1 && (changes_only_name(a) ? correct(c, a, f) : edit_quietly(c, a, f)) < 0)
 		return -1;
 	struct recipient_records r;
 	const int rc = ask_device(c, a->operand[0], forget, &r, f) < 0 ? -1
@@ -400,7 +416,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 
 static const struct option_row option[] = {
 	{ "forget", 0, NULL, false, N_("delete the recipient's name now, and the other details "
-				       "once the hubs have that month's totals") },
+				       "on the 3rd of the next month") },
 	{ "audit", 0, "FILE", false, N_("write each device's household details to FILE for an "
 					"auditor, without names") },
 	{ "check", 0, "FILE", false, N_("verify an audit file against the log; works on any "
@@ -419,9 +435,8 @@ const struct verb verb_household = {
 		     "data.\n\n"
 		     "To correct a private field, add FIELD=VALUE. To remove one, add FIELD= with "
 		     "no\n"
-		     "value. The hubs receive monthly totals about the recipients, and get the\n"
-		     "corrected totals on the 3rd of each month. To correct a field that is not\n"
-		     "private, use trac edit instead.\n\n"
+		     "value. The log gets a correction, as with trac edit, unless only the name\n"
+		     "changes.\n\n"
 		     "With --audit, the command exports these private records for an auditor. The\n"
 		     "auditor picks the devices from trac indicators explain I03 --member NAME. "
 		     "At\n"

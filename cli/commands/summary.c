@@ -232,13 +232,13 @@ static void print_send_advice(struct context *c)
 {
 	wrap_format(
 		c->out, "%s\n",
-		_("Once a month, a workshop can send its totals sooner with: trac indicators send"));
+		_("A workshop sends no total of fewer than ten hand-overs, except with: trac indicators send"));
 }
 
 void summary_print_due(struct context *c, int64_t due_ms)
 {
 	char day[TIME_TEXT];
-	wrap_format(c->out, _("The missing totals of households are due by %s."),
+	wrap_format(c->out, _("The missing totals can all be sent on %s at the earliest."),
 		    date_text(due_ms, 0, c->french, day));
 	fputc('\n', c->out);
 	print_send_advice(c);
@@ -289,22 +289,13 @@ static void print_workshop(struct context *c, const Trac__Member *m, const char 
 	buffer_clear(&line);
 }
 
-static void write_reasons(const struct indicator_table *t, const struct workshop_gaps *w,
-			  bool french, struct buffer *out)
+static void write_reasons(const struct workshop_gaps *w, bool french, struct buffer *out)
 {
-	char day[TIME_TEXT], number[NUMBER_TEXT];
 	gaps_write(w, french, out);
-	if (!w->awaited)
-		return;
-	unsigned month = report_month_at(t->reply->computed_ms);
-	if (t->message.to && month_read(t->message.to) < month)
-		month = month_read(t->message.to);
-	const int64_t due_ms = report_due_ms(month);
-	write_format(out, "%s", out->used ? "; " : "");
-	write_format(out,
-		     dngettext("trac", "%s recent hand-over awaits the totals due by %s",
-			       "%s recent hand-overs await the totals due by %s", w->awaited),
-		     number_text(w->awaited, french, number), date_text(due_ms, 0, french, day));
+	gaps_append(out, w->awaited,
+		    dngettext("trac", "%s recent hand-over waits for a total",
+			      "%s recent hand-overs wait for a total", w->awaited),
+		    french);
 }
 
 static void print_workshops(struct context *c, const struct indicator_table *t,
@@ -313,7 +304,7 @@ static void print_workshops(struct context *c, const struct indicator_table *t,
 	const bool has_households = lacks_households(t);
 	struct buffer reasons = { .max = GAP_LINE_MAX };
 	unsigned count = 0;
-	bool is_overdue = false, is_awaited = false;
+	bool is_incomplete = false, is_awaited = false;
 	for (struct workshop_gaps *w = list->at; !has_households && w < list->at + list->count; w++)
 		w->overdue = w->awaited = w->unspecified = w->withdrawn = 0;
 	qsort(list->at, list->count, sizeof *list->at, compare_gaps);
@@ -321,15 +312,15 @@ static void print_workshops(struct context *c, const struct indicator_table *t,
 		if (!w->row->member || !is_selected(&t->message, w->row->member))
 			continue;
 		buffer_reset(&reasons);
-		write_reasons(t, w, c->french, &reasons);
+		write_reasons(w, c->french, &reasons);
 		if (!reasons.used)
 			continue;
 		if (count++ == 0)
 			wrap_format(c->out, "\n%s\n", _("Data of these workshops is missing:"));
 		if (count <= WORKSHOPS_NAMED_MAX)
 			print_workshop(c, w->row->member, text_end(&reasons));
-		is_overdue |= w->overdue > 0;
-		is_awaited |= w->awaited > 0;
+		is_incomplete |= w->unspecified > 0;
+		is_awaited |= w->overdue || w->awaited || w->withdrawn;
 	}
 	if (count > WORKSHOPS_NAMED_MAX)
 		wrap_format(c->out,
@@ -338,7 +329,7 @@ static void print_workshops(struct context *c, const struct indicator_table *t,
 	buffer_clear(&reasons);
 	if (t->message.has_at) /* Later totals do not change a snapshot. */
 		return;
-	if (is_overdue)
+	if (is_incomplete)
 		wrap_format(
 			c->out, "%s\n",
 			_("To get missing totals, ask the workshop to complete what trac stock --step "
@@ -352,7 +343,7 @@ static void print_other_reasons(struct context *c, const struct indicator_table 
 				const struct gap_list *list)
 {
 	const Trac__IndicatorReply *r = t->reply;
-	char text[NUMBER_TEXT], day[TIME_TEXT];
+	char text[NUMBER_TEXT];
 	bool is_explained = !r->any_silent;
 	for (unsigned i = 0; i < list->count; i++)
 		is_explained |= list->at[i].silent_days || list->at[i].is_incomplete;
@@ -374,12 +365,6 @@ static void print_other_reasons(struct context *c, const struct indicator_table 
 		wrap_format(c->out, "\n%s\n",
 			    _("Workshops report households by type of device, type of donor and "
 			      "origin only for whole years, on 3 January."));
-	else if (r->has_early_report)
-		wrap_format(c->out,
-			    _("\nThis month is not over, so its households are a lower bound. The "
-			      "full reports are due on %s.\n"),
-			    date_text(report_due_ms(report_month_at(r->computed_ms)), 0, c->french,
-				      day));
 }
 
 void summary_print_gaps(struct context *c, const struct indicator_table *table)

@@ -51,7 +51,7 @@ const struct verb verb_workshops = {
 		" \"commune\", \"version\": \"1.6.0\", \"1.5.0 or older\" or null, \"last_contact\": time or null,\n"
 		" \"collected\": N, \"refurbished\": N, \"given\": N, \"recorded\": time or null,\n"
 		" \"missing\": string, \"ready\": N, \"stock\": {TYPE: N}, \"left_with_data\": N,\n"
-		" \"overdue\": N hand-overs of past months that no monthly report covers}]}",
+		" \"overdue\": N hand-overs of past months that no total covers}]}",
 	.option = option,
 	.paged = true,
 	.run = run,

@@ -260,7 +260,7 @@ const struct verb verb_member_revoke = {
 		     "with it.\n"
 		     "The member's entries before the number given by --from remain valid.\n\n"
 		     "For a workshop that has retired, the command first lists its stock, and asks its\n"
-		     "node for a last monthly report. If that node does not answer, its last events may\n"
+		     "node for its last totals. If that node does not answer, its last events may\n"
 		     "be unknown here, and would become void. The command then needs a confirmation,\n"
 		     "or --from.\n\n"
 		     "Example:\n"

@@ -191,54 +191,20 @@ static const char *find_last_contact(const char *home, const char *name, char da
 	return *day ? day : FAULT_WORDS("never");
 }
 
-/* Returns true if the log has this month's early report, and then an event that it cannot cover. */
-static bool has_event_after_report(struct txn *t, uint32_t log)
-{
-	const unsigned month = report_month_at(clock_now_ms());
-	bool has_event = false, is_found = false;
-	for (uint64_t index = log ? log_size(t, log) : 0; index-- > 0 && !is_found;) {
-		Trac__Event *e = event_stored(t, (struct position){ log, index });
-		is_found = e && e->hand_overs && e->hand_overs->month == month;
-		has_event |= e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
-		unpack_free(e);
-	}
-	return is_found && has_event;
-}
-
-/* A workshop that has answered has reported all that it can, but sends one early report a month. */
-static int refuse_unreported(const char *home, const char *name, const Trac__RetireReply *r,
-			     struct fault *f)
-{
-	struct held store;
-	struct txn *t = held_open(&store, home, f) == 0 ? txn_begin(store.store, false, f) : NULL;
-	const struct member *m = t ? registry_by_name(store.registry, name) : NULL;
-	if (m && has_event_after_report(t, log_find(t, m->origin)))
-		fault_set(
-			f, FAULT_REFUSED,
-			"%s is not revoked: it cannot report the households of %" PRIu64
-			" hand-overs now. Repeat the command after the 3rd of next month. To lose "
-			"those households instead, add --from %" PRIu64,
-			name, r->unreported, r->size);
-	else if (t)
-		fault_set(f, FAULT_REFUSED,
-			  "%s is not revoked: it cannot report the households of %" PRIu64
-			  " hand-overs, probably because a restore has lost their details. To "
-			  "revoke it without those households, add --from %" PRIu64,
-			  name, r->unreported, r->size);
-	txn_abort(t);
-	held_close(&store);
-	return -1;
-}
-
-static int check_answer(const char *home, const char *name, const Trac__RetireReply *r,
-			struct fault *f)
+static int check_answer(const char *name, const Trac__RetireReply *r, struct fault *f)
 {
 	if (r->is_pending)
 		return fault_set(
 			f, FAULT_BUSY,
 			"%s is not revoked, because its last events are still arriving. Repeat the command",
 			name);
-	return r->unreported > 0 ? refuse_unreported(home, name, r, f) : 0;
+	if (r->unreported == 0)
+		return 0;
+	return fault_set(f, FAULT_REFUSED,
+			 "%s is not revoked: it cannot report the households of %" PRIu64
+			 " hand-overs, probably because a restore has lost their details. To "
+			 "revoke it without those households, add --from %" PRIu64,
+			 name, r->unreported, r->size);
 }
 
 static int check_silence(struct context *c, const char *name, const Trac__RetireReply *r,
@@ -259,7 +225,7 @@ static int check_silence(struct context *c, const char *name, const Trac__Retire
 			f, FAULT_REFUSED,
 			"%s is not revoked: it has not reported the households of %" PRIu64
 			" hand-overs, and did not answer (last known contact: %s). Start its node with "
-			"tracd 1.4 or later, and repeat the command. If it works by USB, first run "
+			"tracd, and repeat the command. If it works by USB, first run "
 			"trac indicators send there, then trac sync there and here. If that node is "
 			"lost, add --from %" PRIu64,
 			name, r->unreported, day, r->size);
@@ -302,7 +268,7 @@ int retire_find_end(struct context *c, const char *name, bool is_confirmed, uint
 	}
 	if (!r)
 		return -1;
-	const int rc = r->retire->answered ? check_answer(c->home, name, r->retire, f)
+	const int rc = r->retire->answered ? check_answer(name, r->retire, f)
 					   : check_silence(c, name, r->retire, is_confirmed, f);
 	if (rc == 0)
 		*end = r->retire->size;

@@ -305,6 +305,20 @@ static void say_overdue(struct context *c, const Trac__StatusReply *s)
 			number_text(count, c->french, number));
 }
 
+static void say_totals(struct context *c, const Trac__StatusReply *s)
+{
+	char number[NUMBER_TEXT];
+	if (s->awaiting_total)
+		say_say(c,
+			dngettext("trac",
+				  "%s hand-over waits for a total of at least ten, so hubs do not "
+				  "count its household yet. See trac help indicators send.",
+				  "%s hand-overs wait for a total of at least ten, so hubs do not "
+				  "count their households yet. See trac help indicators send.",
+				  s->awaiting_total),
+			number_text(s->awaiting_total, c->french, number));
+}
+
 static uint64_t sql_behind(const Trac__StatusReply *s, const struct sql_state *sql)
 {
 	return s->entries > sql->sent ? s->entries - sql->sent : 0;
@@ -361,6 +375,7 @@ static void status_say(struct context *c, const Trac__StatusReply *s,
 			say_say(c, "%s", _("PostgreSQL has all events."));
 	}
 	say_overdue(c, s);
+	say_totals(c, s);
 	if (status_is_restored(s) && s->role != TRAC__ROLE__AUTHORITY)
 		say_say(c, "%s", _("This node was restored and has no member log yet. It will "
 				   "fetch that log from the next member that connects."));
@@ -740,6 +755,7 @@ static int print_json(struct context *c, const Trac__StatusReply *s, struct faul
 		"epoch", (int)(s->recovery ? s->recovery->epoch : 1),
 		"witness_policy", (int)s->witness_policy, "few_hubs", (int)s->few_hubs, "forks",
 		forks_json(s));
+	json_object_set_new(trouble, "awaiting_total", json_integer((json_int_t)s->awaiting_total));
 	json_object_set_new(trouble, "standalone", json_boolean(status_is_standalone(s)));
 	json_object_set_new(trouble, "own_alarms", !s->has_own_alarms ? json_null()
 			    : json_integer((json_int_t)s->own_alarms));
@@ -842,6 +858,7 @@ const struct verb verb_status = {
 		" \"http_port\": N, \"link_key\": hex, \"alarms\", \"own_alarms\", \"limbo\": N,\n"
 		" \"own_disputes\": N, \"large_devices\": [{\"device\", \"author\"}],\n"
 		" \"catching_up\": bool or null, while the index and the indicators are being updated,\n"
+		" \"awaiting_total\": N hand-overs whose households hubs do not count yet,\n"
 		" \"recounting\": bool; while it is true, the alarms, disputes and limbo are null,\n"
 		" \"quarantine\": bool, \"waiting\", \"epoch\", \"witness_policy\", \"few_hubs\": N,\n"
 		" \"forks\": [{\"log\", \"small\", \"large\", \"common\", \"held\": N, \"shown_by\",\n"

@@ -108,7 +108,9 @@ static const char *write_figures(const struct page *p, const char *path,
 		page_json(p, g, c, &n);
 		return "application/json";
 	}
-	if (!strcmp(path, "/months.csv"))
+	if (!strcmp(path, "/years.csv"))
+		page_years_csv(p, g, c, &n);
+	else if (!strcmp(path, "/months.csv"))
 		page_months_csv(p, g, c, &n);
 	else
 		page_places_csv(p, g, c, &n);

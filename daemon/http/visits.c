@@ -335,7 +335,7 @@ static void visit_gift(struct door *d, struct evhttp_request *r, const char *pat
 static bool is_of_figures(const char *path)
 {
 	static const char *const paths[] = {
-		"/", "/months.csv", "/departments.csv", "/figures.json",
+		"/", "/years.csv", "/months.csv", "/departments.csv", "/figures.json",
 	};
 	for (unsigned i = 0; i < sizeof paths / sizeof paths[0]; i++) {
 		if (!strcmp(path, paths[i]))

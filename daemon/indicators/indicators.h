@@ -1,13 +1,12 @@
 /*
  * Indicators: turns the ledger's counters into answers, reports and public figures.
  *
- * It owns the encrypted sums of this workshop's households, its monthly reports to hubs, the
+ * It owns the encrypted sums of this workshop's households, its totals for hubs, the
  * indicators of an earlier snapshot, and the household counts of a hub's public pages.
  *
  * Invariants:
- * - Households leave a workshop only as monthly sums, which only hubs can decrypt.
- * - A month is reported on the 3rd of the next one, so that no sum changes on the day on which a
- *   single device does. On request, one report in each month is sent early.
+ * - Households leave a workshop only as totals, which only hubs can decrypt.
+ * - Except on request, a total adds or changes at least ten hand-overs (totals_plan.h).
  * - A number that may be incomplete is marked as a lower bound, and is never shown as exact.
  *
  * Threads: only the event loop may call these functions.
@@ -63,20 +62,16 @@ void indicators_start_public(struct indicators *self, struct call *c);
 /* Refuses a request about the indicators of other members, whose logs this node lacks. */
 void indicators_refuse_without_logs(const struct indicators *self, struct buffer *b);
 
-/* --- monthly reports --- */
+/* --- totals of households --- */
 
 /* Returns year * 12 + month - 1. */
 unsigned indicators_last_due_month(void);
-/* Households have left the log, so the hubs need the sums of their months without delay. */
-void indicators_note_moved_households(struct indicators *self);
-/* A private detail of a hand-over was corrected, so an early report may have become false. */
-void indicators_note_corrected_household(struct indicators *self);
-/* Begins to report what is due. The work continues while the loop is idle. */
-void indicators_report_due_months(struct indicators *self);
+/* Returns the number of this node's hand-overs that wait for a total. */
+uint64_t indicators_count_waiting(struct indicators *self, struct txn *t);
 
 /* --- public pages --- */
 
 /* Replies to another hub that asks for the published counts of households. */
-void indicators_answer_households(struct indicators *self, bool with_late, struct buffer *b);
+void indicators_answer_households(struct indicators *self, struct buffer *b);
 
 #endif

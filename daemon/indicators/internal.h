@@ -3,6 +3,7 @@
 #define TRAC_INDICATORS_INTERNAL_H
 
 #include "daemon/indicators/indicators.h"
+#include "proto/counting/totals_plan.h"
 #include "proto/wire/control.pb-c.h"
 #include "store/counters/counters.h"
 
@@ -13,20 +14,15 @@ struct revoked_reports {
 	unsigned next_member; /* the index in the registry */
 };
 
-/* The news that an early report contains, or would contain. */
-struct report_changes {
-	uint64_t households; /* hand-overs that no earlier report covers */
-	unsigned corrected;  /* months whose earlier report is replaced */
-	bool is_few;         /* Some month gains fewer hand-overs than publish_threshold. */
-	struct fault failure;
-};
-
+/* The state of trac indicators send. */
 struct early_report {
-	struct report_changes changes;
-	/* The search for corrections. It runs after each commit while a report is valid. */
-	struct job search;
-	bool is_valid;
-	struct position searched; /* the end of the entries that were searched */
+	/* What the last round has sent, or would send. */
+	uint64_t households; /* hand-overs that no earlier total covers */
+	unsigned corrected;  /* months whose earlier total is replaced */
+	bool has_news, is_few;
+	struct fault failure;
+	uint64_t sent_size; /* of this node's log, after the last ROUND_SEND */
+	int64_t sent_ms;    /* when such a round last recorded a total, or 0 */
 	/* The hubs that, when last asked, held the first `size` entries of this node's log. */
 	uint64_t size;
 	bool is_asking, is_delivered; /* is_delivered: to all that answered */
@@ -34,13 +30,18 @@ struct early_report {
 	char hub[HUBS_ASKED][MEMBER_NAME_MAX + 1];
 };
 
-/* The households of all months, counted for the monthly update of the public pages. */
-struct household_count {
-	enum { HOUSEHOLDS_UNCOUNTED, HOUSEHOLDS_QUEUED, HOUSEHOLDS_COUNTED } state;
+/* The state of published_years.c. */
+struct year_counting {
+	struct indicators *indicators;
+	unsigned last,
+		until;    /* the month whose count is awaited, and the last one that is stored */
+	int64_t since_ms; /* when that wait began */
+	bool agrees[MEMBERS_MAX]; /* the hubs that have no newer tables, by their index */
+	unsigned turn;
+	bool is_busy; /* It is asking or counting. */
 	struct read_task read;
-	struct households table;
-	bool is_complete; /* It is false after a fault, and while entries wait to be counted. */
-	struct fault fault;
+	struct households now;
+	bool is_complete; /* `now` lacks no entry of the store. */
 };
 
 struct indicators {
@@ -58,24 +59,11 @@ struct indicators {
 
 	struct snapshot *snapshot; /* These two are NULL until they are requested. */
 	struct difference *difference;
-	struct fault counting;       /* why entries were not counted before the current task */
-	struct reporting *reporting; /* This is NULL unless reports are being written. */
-	struct {
-		unsigned next_month;       /* This month is reported next, or 0 if none is due. */
-		bool has_moved_households; /* Entries may have been emptied since a report. */
-		bool has_corrections;      /* An early report may have become false. */
-	} pending;
+	struct fault counting; /* why entries were not counted before the current task */
+	struct round *round;   /* This is NULL unless totals are being counted. */
 	struct early_report early;
-	struct {
-		unsigned until; /* The public pages have the households up to this month. */
-		unsigned asked; /* Other hubs are being asked for this month. */
-		int64_t asked_ms;
-		struct {
-			unsigned until, asked;
-			int64_t asked_ms;
-		} late; /* the same for the table of late hand-overs */
-		struct household_count count;
-	} households;
+	struct year_counting years;
+	struct job years_retry;
 	struct retirement *retirement;
 	struct revoked_reports revoked;
 };
@@ -108,11 +96,11 @@ struct indicator_task {
 	struct snapshot *snapshot; /* NULL for the present */
 	bool is_workshop;
 	char asker[MEMBER_NAME_MAX + 1];
-	struct households published, late; /* only for the public pages */
+	struct published_tables published; /* only for the public pages */
 	/* These three are only for a HorizonRequest. */
 	struct job copy;
 	uint64_t entries_left;
-	struct buffer households_text, late_text;
+	struct buffer table_text[PUBLISHED_TABLES];
 	struct fault fault;
 };
 
@@ -170,58 +158,65 @@ struct figures_rules own_counters_rules(struct indicators *self, struct recipien
 /* Saves changed blocks for a few milliseconds. Call it when all entries are counted. Returns 1 if
  * more are due, 0 if not, or -1. */
 int own_counters_catch_up(struct indicators *self, struct fault *f);
-/* The same, but it leaves no changed block unsaved. */
-int own_counters_save_all(struct indicators *self, struct fault *f);
-/* Appends bytes that change whenever sums of households of these months are saved. */
-int own_counters_write_version(struct indicators *self, int first_month, int last_month,
-			       struct buffer *out, struct fault *f);
 /* Whether the saved sums still include a row of recipients that was changed or deleted. */
 bool own_counters_are_outdated(struct indicators *self);
 /* Call this before the recipient of that event is deleted, so that its month keeps its totals. It
  * needs ledger_count_now() before, and privatedb_commit() afterwards. */
 int own_counters_retain(struct indicators *self, struct txn *t, struct position at,
 			const struct recipient *row, struct fault *f);
-/* Adds the totals of the deleted rows of these months to a report. Returns 1, 0 if no row of these
- * months was deleted, or -1. */
-int own_counters_add_retained(struct indicators *self, int first_month, int last_month,
-			      struct stated *sums, struct fault *f);
+/* Adds the sums of the deleted rows of a month to a total. */
+int own_counters_add_retained(struct indicators *self, int month, struct stated *sums,
+			      struct fault *f);
 /* Finds the first month with such totals, or UINT_MAX. */
 int own_counters_first_retained(struct indicators *self, unsigned *month, struct fault *f);
 
-/* --- reports.c --- */
+/* --- sent_totals.c --- */
 
-/* Counts the current month of those steps again, because entries may move. */
-void hand_overs_restart(struct indicators *self);
-/* Ends those steps. */
-void hand_overs_cancel(struct indicators *self);
+/* A year of this node: what its log has, what was sent, and the sums that are being counted. */
+struct year_totals {
+	unsigned year;
+	struct hash readers;
+	struct backlog log;
+	struct plan_year plan;
+	uint64_t rank[12]; /* the sent_rank() of each month's total, or 0 */
+	struct stated sums[12], breakdown;
+};
 
-/* Hashes the keys of the members that read new reports. */
-void reports_hash_readers(const struct indicators *self, struct hash *out);
-/* Returns true if this node's households reach the hubs only through its reports. */
-bool reports_are_needed(const struct indicators *self);
-/* Finds the newest report of a month, and returns how many reports that month has. */
-unsigned reports_find(struct indicators *self, struct txn *t, unsigned month,
-		      struct position *last);
+/* Hashes the keys of the members that read new totals. */
+void sent_hash_readers(const struct indicators *self, struct hash *out);
+/* Returns the entry_rank() of an entry of this node. */
+uint64_t sent_rank(const struct indicators *self, struct position at);
+/* Returns true if a recipient of that month without a département counts in the workshop's. */
+bool sent_assumes_department(struct indicators *self, struct txn *t, unsigned month);
+/* Fills all but the sums, and estimates the numbers that need them. */
+void sent_read_year(struct indicators *self, struct txn *t, unsigned year, struct year_totals *y);
+void year_totals_clear(struct year_totals *y);
+int sent_write(struct indicators *self, const struct year_totals *y, const struct totals_plan *plan,
+	       struct fault *f);
 
-/* A round examines a range of months, while the loop is idle. */
+/* --- totals.c --- */
+
+/* Returns true if this node's households reach the hubs only through its totals. */
+bool totals_are_needed(const struct indicators *self);
+
 enum round_kind {
-	ROUND_DUE,     /* reports the months that are due, and deletes old recipients */
-	ROUND_MOVED,   /* reports only the months whose households have left the log */
-	ROUND_EARLY,   /* reports all months up to the current one, and sets early.changes */
-	ROUND_PREVIEW, /* only sets early.changes */
-	ROUND_VERIFY,  /* withdraws the early reports whose hand-overs have changed */
+	ROUND_DUE,     /* sends the totals that are due, and deletes old recipients */
+	ROUND_SEND,    /* sends all that waits */
+	ROUND_PREVIEW, /* only counts what ROUND_SEND would send */
 };
 /* No other round may be running. */
-void reports_begin_round(struct indicators *self, enum round_kind kind);
+void totals_begin_round(struct indicators *self, enum round_kind kind);
+/* Begins a round if one is due. The work continues while the loop is idle. */
+void totals_send_due(struct indicators *self);
+/* Counts the current year of the round again, because entries may move. */
+void totals_restart(struct indicators *self);
+void totals_cancel(struct indicators *self);
 
 /* --- early_report.c --- */
 
-void early_report_init(struct indicators *self);
 void early_report_destroy(struct indicators *self);
-/* Verifies the early reports if this node has recorded a correction since the last call. */
-void early_report_verify(struct indicators *self);
-/* Begins this month's early report, unless it exists. Returns 0 if it exists or none is needed, 1
- * if the caller must ask again, and -1 if the node cannot report. */
+/* Begins to send all that waits. Returns 0 if nothing does, 1 if the caller must ask again, and -1
+ * if the node cannot send. */
 int early_report_write(struct indicators *self, struct fault *f);
 
 /* --- retirement.c --- */
@@ -235,15 +230,23 @@ void revoked_reports_init(struct indicators *self);
 /* Begins to pass on the keys, if this node is the authority and something has changed. */
 void revoked_reports_update(struct indicators *self);
 
-/* --- public_figures.c --- */
+/* --- published_years.c --- */
 
-/* Counts the households of the last month on each 10th; call it now and then. */
-void page_households_update(struct indicators *self);
-void page_households_destroy(struct indicators *self);
-/* Appends the text that is kept of them; none: there is none yet. */
-int page_households_read(const struct indicators *self, struct buffer *out, struct fault *f);
-/* The same for the table of late hand-overs. */
-int page_late_read(const struct indicators *self, struct buffer *out, struct fault *f);
+void years_init(struct indicators *self);
+/* Fixes or copies the public counts of the years that have ended. Call it now and then. */
+void years_update(struct indicators *self);
+void years_destroy(struct indicators *self);
+/* Fills empty buffers with the stored tables. Clear them also after a failure. */
+int years_read_text(const struct indicators *self, struct buffer text[PUBLISHED_TABLES],
+		    struct fault *f);
+/* Adds the texts to a reply, which borrows them. */
+void years_add_text(const struct buffer text[PUBLISHED_TABLES], Trac__HorizonReply *r);
+/* Clear the result also after a failure. */
+int years_read(const struct indicators *self, struct published_tables *out, struct fault *f);
+/* Counts the households by year and by their département. */
+int years_count(const struct counters_source *s, struct households *out, struct fault *f);
+
+/* --- public_figures.c --- */
 
 /* These read the published counts in the event loop, and then write the facts. */
 int public_facts_prepare(struct indicator_task *task);

@@ -57,7 +57,6 @@ struct counting {
 	struct tally difference;
 	int sign;        /* with which add_sealed() adds */
 	bool is_derived; /* The table that add_sealed() reads can be computed again. */
-	bool has_read;   /* add_sealed() has decrypted a row */
 	bool is_unreadable;
 };
 
@@ -79,12 +78,8 @@ bool own_counters_are_used(const struct indicators *self)
 /* A month keeps the rule of its first report, because a move would locate a household. */
 static bool assumes_department(struct indicators *self, unsigned month, struct fault *f)
 {
-	struct position at;
 	struct txn *t = txn_begin(self->store, false, f);
-	const bool is_reported = !t || reports_find(self, t, month, &at) > 0;
-	Trac__Event *e = t && is_reported ? event_stored(t, at) : NULL;
-	const bool assumes = !is_reported || (e && e->hand_overs && e->hand_overs->placed);
-	unpack_free(e);
+	const bool assumes = t && sent_assumes_department(self, t, month);
 	txn_abort(t);
 	return assumes;
 }
@@ -133,7 +128,6 @@ static int add_sealed(void *ctx, struct span sealed, struct fault *f)
 	if (hash_key_decrypt(keys_hash_key(c->indicators->keys), KEY_OF_SUMS, sealed, plain)) {
 		const struct span sums = { plain, sealed.size - HASH_KEY_OVERHEAD };
 		rc = kept_sums_read(&c->difference, sums, c->sign, f);
-		c->has_read = true;
 	} else if (c->is_derived) {
 		c->is_unreadable = true;
 		rc = fault_set(f, FAULT_BUSY, "cannot read the counters of the indicators");
@@ -348,12 +342,6 @@ int own_counters_catch_up(struct indicators *self, struct fault *f)
 	return left > 0 ? 1 : left;
 }
 
-int own_counters_save_all(struct indicators *self, struct fault *f)
-{
-	const int left = save_if_many(self, 0, SLICE_MS, f);
-	return left > 0 ? 1 : left;
-}
-
 /* Reads the rows of recipients as if one of them were already deleted. */
 struct reader_without {
 	struct recipients_reader *reader;
@@ -448,56 +436,31 @@ int own_counters_retain(struct indicators *self, struct txn *t, struct position 
 	}
 	for (int month = -1;
 	     rc == 0 && (month = kept_sums_next_month(&c.difference, month)) >= 0;) {
-		if (month != row->month && has_sums(&c.difference, month))
+		if (has_sums(&c.difference, month))
 			rc = save_month(&c, COUNTER_FORGOTTEN, month, f);
 	}
-	/* Empty totals are saved too, because they show that the row was deleted and not lost. */
-	if (rc == 0)
-		rc = save_month(&c, COUNTER_FORGOTTEN, row->month, f);
 	tally_clear(&c.difference);
 	return rc;
 }
 
-int own_counters_add_retained(struct indicators *self, int first_month, int last_month,
-			      struct stated *sums, struct fault *f)
+int own_counters_add_retained(struct indicators *self, int month, struct stated *sums,
+			      struct fault *f)
 {
 	struct counting c = { .indicators = self, .db = privatedb_read(self->privatedb, f) };
 	struct contribution cell;
-	const int rc = c.db ? add_saved(&c, COUNTER_FORGOTTEN, first_month, last_month, 1, f) : -1;
+	const int rc = c.db ? add_saved(&c, COUNTER_FORGOTTEN, month, month, 1, f) : -1;
 	for (unsigned i = 0; rc == 0 && i < c.difference.count; i++) {
 		if (change_read(&c.difference.change[i], &cell))
 			stated_add(sums, &cell, c.difference.change[i].sign);
 	}
 	tally_clear(&c.difference);
-	return rc < 0 ? -1 : c.has_read;
+	return rc;
 }
 
 int own_counters_first_retained(struct indicators *self, unsigned *month, struct fault *f)
 {
 	struct private_db *db = privatedb_read(self->privatedb, f);
 	return db ? counter_forgotten_first(db, month, f) : -1;
-}
-
-/* Each save of a month has a new nonce, also if its sums are the same. */
-static int write_nonce(void *out, struct span sealed, struct fault *f)
-{
-	(void)f;
-	write_bytes(out, sealed.data,
-		    sealed.size < HASH_KEY_INPUT_SIZE ? sealed.size : HASH_KEY_INPUT_SIZE);
-	return 0;
-}
-
-int own_counters_write_version(struct indicators *self, int first_month, int last_month,
-			       struct buffer *out, struct fault *f)
-{
-	struct private_db *db = privatedb_read(self->privatedb, f);
-	int rc = db ? counter_sums_select(db, COUNTER_MONTHS, first_month, last_month, write_nonce,
-					  out, f)
-		    : -1;
-	if (rc == 0)
-		rc = counter_sums_select(db, COUNTER_FORGOTTEN, first_month, last_month,
-					 write_nonce, out, f);
-	return rc;
 }
 
 /* --- answering --- */

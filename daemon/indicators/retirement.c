@@ -1,7 +1,7 @@
 /*
  * The last report of a workshop that retires, and the end of its log (doc/spec/members.md).
  *
- * The authority sends a request. The workshop reports the current month, signs its log, and answers
+ * The authority sends a request. The workshop sends the totals that wait, signs its log, and answers
  * with the signed size. The request is a relayed message of the kind that carries admission
  * requests, because released nodes forward that kind, and refuse it politely at its destination.
  */
@@ -132,7 +132,10 @@ static int describe(struct indicators *self, const struct member *m, Trac__Retir
 		return -1;
 	if (log_find(t, m->origin))
 		log_state(t, log_find(t, m->origin), &log);
-	out->unreported = coverage_unreported(t, m->name);
+	struct backlog backlog = { 0 };
+	coverage_read_member(t, m->name, 0, 0, &backlog);
+	out->unreported = backlog_select(&backlog, &(struct backlog_scope){ 0 }).unattributed;
+	backlog_clear(&backlog);
 	txn_abort(t);
 	out->has_unreported = out->has_size = out->has_absent = out->has_answered =
 		out->has_is_pending = true;

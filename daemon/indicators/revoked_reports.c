@@ -96,7 +96,7 @@ static int pass_on(struct indicators *self, const struct member *workshop, struc
 	struct passing p = { self, workshop, .keys = { .max = 2 * LIST_BYTES_MAX } };
 	struct position at = { 1, 0 };
 	int rc = 0;
-	reports_hash_readers(self, &p.readers);
+	sent_hash_readers(self, &p.readers);
 	for (bool is_full = true; rc == 0 && is_full;) {
 		struct txn *t = txn_begin(self->store, false, f);
 		is_full = false;
@@ -126,7 +126,7 @@ static uint64_t hash_state(const struct indicators *self)
 			entries += 1 + (log ? log_size(t, log) : 0);
 	}
 	txn_abort(t);
-	reports_hash_readers(self, &readers);
+	sent_hash_readers(self, &readers);
 	return has_hub && entries > 0 ? get_u64(readers.b) + entries : 0;
 }
 

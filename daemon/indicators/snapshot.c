@@ -497,24 +497,17 @@ int snapshot_prepare_reply(struct indicator_task *task, const Trac__HorizonReque
 	if (task->entries_left == 0 && q->from && q->to
 	    && ask_reporting(task, q->from, q->to, f) < 0)
 		return -1;
-	task->households_text.max = task->late_text.max = HOUSEHOLDS_BYTES_MAX;
-	if (page_households_read(task->indicators, &task->households_text, f) < 0)
-		return -1;
-	return page_late_read(task->indicators, &task->late_text, f);
+	return years_read_text(task->indicators, task->table_text, f);
 }
 
 int snapshot_write_reply(struct indicator_task *task, struct ledger *ledger)
 {
 	Trac__HorizonReply r = TRAC__HORIZON_REPLY__INIT;
-	const struct buffer *households = &task->households_text;
 	struct reporting who = { .row_count = 0 };
 	struct buffer text = { .max = HORIZON_BYTES_MAX };
 	const int rc = task->query.by_count ? reporting_read(&who, task, &task->fault) : 0;
 	horizon_write(&task->snapshot->text, &text);
-	r.has_households = households->used > 0;
-	r.households = (ProtobufCBinaryData){ households->used, households->data };
-	r.has_late = task->late_text.used > 0;
-	r.late = (ProtobufCBinaryData){ task->late_text.used, task->late_text.data };
+	years_add_text(task->table_text, &r);
 	r.has_text = r.has_entries = r.has_left = r.has_threshold = true;
 	r.threshold = ledger_settings(ledger)->publish_threshold;
 	r.text = (ProtobufCBinaryData){ text.used, text.data };

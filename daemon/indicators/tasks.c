@@ -86,14 +86,6 @@ static int add_logs(struct indicator_task *task, struct ledger *ledger, struct a
 	return 0;
 }
 
-/* Released nodes refuse a reply with these fields, so only trac gets them. */
-static void add_awaited(const struct evaluation *e, Trac__IndicatorReply *r)
-{
-	r->has_reports_due_ms = e->due_ms > 0;
-	r->reports_due_ms = e->due_ms;
-	r->has_has_early_report = r->has_early_report = e->open.is_unfinished;
-}
-
 static int write_reply(struct indicator_task *task, struct ledger *ledger)
 {
 	const struct indicator_query *q = &task->query;
@@ -112,8 +104,9 @@ static int write_reply(struct indicator_task *task, struct ledger *ledger)
 		suppliers_list(task->indicators, task->source.logs, &r);
 	if (rc == 0 && (backlog.failed || add_logs(task, ledger, memory, &r) < 0))
 		rc = fault_set(f, FAULT_FULL, "not enough memory for the snapshot of the logs");
-	if (!task->snapshot && !q->omits_awaited)
-		add_awaited(&e, &r);
+	/* Nodes of 1.6.0 refuse a reply with this field, so only trac gets it. */
+	r.has_reports_due_ms = e.due_ms > 0 && !task->snapshot && !q->omits_awaited;
+	r.reports_due_ms = e.due_ms;
 	r.has_all_unattributed = r.has_any_silent = r.has_rules = r.has_computed_ms = true;
 	r.has_reporting = r.has_known = r.has_is_workshop = r.has_threshold = true;
 	r.all_unattributed = e.open.unattributed;
@@ -212,10 +205,9 @@ static void task_destroy(void *work)
 		txn_abort(task->source.counters);
 		snapshot_unpin(task->indicators);
 	}
-	buffer_clear(&task->households_text);
-	buffer_clear(&task->late_text);
-	households_clear(&task->published);
-	households_clear(&task->late);
+	for (unsigned i = 0; i < PUBLISHED_TABLES; i++)
+		buffer_clear(&task->table_text[i]);
+	published_tables_clear(&task->published);
 	free(task);
 }
 

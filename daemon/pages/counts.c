@@ -20,19 +20,8 @@ const char *told_text(const struct page *p, const struct told *t, char out[NUMBE
 
 static void sums_add(struct sums *to, const struct facts_row *r)
 {
-	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {
+	for (unsigned i = 0; i < FACTS_NUMBERS; i++)
 		to->of[i].is += r->number[i];
-		to->of[i].secret = to->of[i].secret || (r->secret && i < FACTS_HOUSEHOLDS);
-	}
-	to->withdrawn += r->withdrawn;
-	to->late = to->late || r->late;
-	to->has_unplaced = to->has_unplaced || r->has_unplaced;
-}
-
-static void households_never(struct sums *of)
-{
-	for (unsigned i = 0; i < FACTS_HOUSEHOLDS; i++)
-		of->of[i].never = true;
 }
 
 static unsigned least(unsigned a, unsigned b)
@@ -40,40 +29,33 @@ static unsigned least(unsigned a, unsigned b)
 	return a < b ? a : b;
 }
 
-/* The last month that is told by quarters, if they are within the period; 0: there is none. */
-static unsigned quarters_told(const struct counts *n, unsigned told)
-{
-	const unsigned end = (least(told, n->first + n->months - 1) + 1) / 3 * 3;
-	return n->months && end >= (n->first + 2) / 3 * 3 + 3 ? end - 1 : 0;
-}
-
 /* Whether a row counts for a territory, which is "FR" for all. */
-static bool is_of(const struct facts_row *r, const char *territory, bool by_quarter)
+static bool is_of(const struct facts_row *r, const char *territory)
 {
-	if (r->months)
-		return !strcmp(r->place, territory) &&
-		       (r->months == 12 || (r->months == 3) == by_quarter);
+	if (r->is_year)
+		return !strcmp(r->place, territory);
 	return !strcmp(territory, AREA_COUNTRY) || place_holds(territory, r->place);
-}
-
-static void add_times(struct counts *out, const struct facts_row *r)
-{
-	if (r->months == 12 || r->month + (r->months == 3 ? 2u : 0u) < out->first ||
-	    r->month >= out->first + out->months)
-		return;
-	sums_add(&out->quarter[r->month / 3 - out->first / 3], r);
-	if (r->months != 3)
-		sums_add(&out->month[r->month - out->first], r);
 }
 
 /* Adds what is of a département, or of none. */
 static void add_place(struct counts *out, const struct facts_row *r)
 {
 	const int at = place_find(r->place);
-	if (at >= 0 && r->months != 1)
+	if (at >= 0)
 		sums_add(&out->place[at], r);
-	else if (at < 0 && (r->months == 0 || !*r->place))
+	else if (!r->is_year)
 		sums_add(&out->elsewhere, r);
+}
+
+unsigned counts_last_year(const struct facts_figures *g, unsigned month)
+{
+	unsigned last = 0;
+	for (uint32_t i = 0; i < g->count; i++) {
+		const struct facts_row *r = &g->row[i];
+		if (r->is_year && r->month + 11u <= month && r->month / 12u > last)
+			last = r->month / 12u;
+	}
+	return last;
 }
 
 bool counts_is_silent(const struct facts_figures *g, const struct choice *c,
@@ -89,38 +71,17 @@ static void set_period(const struct facts_figures *g, const struct choice *c, st
 	out->first = c->from ? c->from : FIRST_MONTH;
 	const unsigned last = c->to ? least(c->to, out->now) : out->now;
 	out->months = last < out->first ? 0 : least(last - out->first + 1, COUNTED_MONTHS_MAX);
-	out->by_quarter = *c->department && *c->department != 'R';
-	out->places_told = quarters_told(out, g->told);
-	out->told = out->by_quarter ? out->places_told :
-		out->months && g->told >= out->first ? least(g->told, last) : 0;
-	if (out->by_quarter)
+	out->is_department = *c->department && *c->department != 'R';
+	if (out->is_department)
 		snprintf(out->around, sizeof out->around, "R%.2s",
 			 place_at((unsigned)place_find(c->department)).region);
 	else
 		snprintf(out->around, sizeof out->around, "%s", c->department);
 }
 
-/* Marks what is not told. */
-static void set_never(const struct facts_figures *g, struct counts *out)
-{
-	if (!out->told)
-		households_never(&out->chosen);
-	for (unsigned i = 0; i < out->months; i++) {
-		if (out->by_quarter || out->first + i > g->told)
-			households_never(&out->month[i]);
-	}
-	for (unsigned i = 0; i * 3 < out->months + 2; i++) {
-		const unsigned end = (out->first / 3 + i) * 3 + 2;
-		if (end > g->told || end - 2 < out->first)
-			households_never(&out->quarter[i]);
-	}
-	for (unsigned i = 0; i < places_number() && !out->places_told; i++)
-		households_never(&out->place[i]);
-}
-
 /* Gives the sums of a period and a place their statuses. */
 static void qualify_sums(const struct facts_figures *g, struct sums *s, unsigned from, unsigned to,
-			 const char *place)
+			 const char *place, bool is_published)
 {
 	const struct backlog_scope period = { .from = from, .to = to };
 	s->unattributed = backlog_select(&g->backlog, &period).unattributed;
@@ -128,35 +89,42 @@ static void qualify_sums(const struct facts_figures *g, struct sums *s, unsigned
 		struct told *t = &s->of[i];
 		const bool of_households = i < FACTS_HOUSEHOLDS;
 		const struct public_number number = {
-			.basis = of_households ? BASIS_HOUSEHOLDS :
-				 i == FACTS_OUT ? BASIS_RECIPIENT : BASIS_WORKSHOP,
-			.from = from, .to = to, .place = place, .counted = t->never ? 0 : t->is,
-			.is_partial = g->waiting || from < g->since * 12u || t->never ||
-				      g->omits_devices || (of_households && s->late),
-			.withdrawn = s->withdrawn, .has_unplaced = s->has_unplaced,
-			.is_secret = t->secret && !t->never,
+			.is_of_households = of_households,
+			.from = from, .to = to, .place = place, .counted = t->is,
+			.is_partial = g->waiting || from < g->since * 12u || g->omits_devices,
+			.is_secret = of_households && is_published,
 		};
-		const struct qualified q = public_number_qualify(&number, &g->backlog, g->told);
+		const struct qualified q = public_number_qualify(&number, &g->backlog);
 		t->is = q.number;
 		t->status = q.status;
-		t->secret &= t->never || public_number_is_withheld(&number);
+		t->never = of_households && !is_published;
+		t->secret = q.status == FIGURE_SECRET;
 	}
+}
+
+static bool has_year(const struct facts_figures *g, unsigned from, unsigned to)
+{
+	return counts_last_year(g, to) * 12 >= from;
 }
 
 static void qualify_all(const struct facts_figures *g, const char *where, struct counts *out)
 {
 	const unsigned first = out->first, last = first + (out->months ? out->months - 1 : 0);
-	qualify_sums(g, &out->programme, FIRST_MONTH, out->now, AREA_COUNTRY);
-	qualify_sums(g, &out->goal, FIRST_MONTH, least(out->now, FNE_LAST_MONTH), AREA_COUNTRY);
-	qualify_sums(g, &out->chosen, first, last, where);
-	qualify_sums(g, &out->elsewhere, first, last, "");
+	const unsigned goal_end = least(out->now, FNE_LAST_MONTH);
+	const bool is_published = has_year(g, first, last);
+	qualify_sums(g, &out->programme, FIRST_MONTH, out->now, AREA_COUNTRY,
+		     has_year(g, FIRST_MONTH, out->now));
+	qualify_sums(g, &out->goal, FIRST_MONTH, goal_end, AREA_COUNTRY,
+		     has_year(g, FIRST_MONTH, goal_end));
+	qualify_sums(g, &out->chosen, first, last, where, is_published);
+	qualify_sums(g, &out->elsewhere, first, last, "", is_published);
 	for (unsigned i = 0; i < out->months; i++)
-		qualify_sums(g, &out->month[i], first + i, first + i, where);
-	for (unsigned from = first / 3 * 3; from <= last; from += 3)
-		qualify_sums(g, &out->quarter[from / 3 - first / 3], from < first ? first : from,
-			     least(from + 2, last), where);
+		qualify_sums(g, &out->month[i], first + i, first + i, where, false);
+	for (unsigned year = first / 12; year <= last / 12; year++)
+		qualify_sums(g, &out->year[year - first / 12], year * 12, year * 12 + 11, where,
+			     has_year(g, year * 12, year * 12 + 11));
 	for (unsigned i = 0; i < places_number(); i++)
-		qualify_sums(g, &out->place[i], first, last, place_at(i).code);
+		qualify_sums(g, &out->place[i], first, last, place_at(i).code, is_published);
 }
 
 void counts_make(const struct facts_figures *g, const struct choice *c, struct counts *out)
@@ -164,22 +132,24 @@ void counts_make(const struct facts_figures *g, const struct choice *c, struct c
 	const char *where = *c->department ? c->department : AREA_COUNTRY;
 	memset(out, 0, sizeof *out);
 	set_period(g, c, out);
+	const unsigned end = out->first + out->months;
 	for (uint32_t i = 0; i < g->count; i++) {
 		const struct facts_row *r = &g->row[i];
-		const unsigned last = r->month + (r->months ? r->months - 1u : 0);
-		if (is_of(r, AREA_COUNTRY, false))
+		const unsigned last = r->month + (r->is_year ? 11u : 0);
+		const bool is_here = is_of(r, where);
+		if (is_of(r, AREA_COUNTRY))
 			sums_add(&out->programme, r);
-		if (is_of(r, AREA_COUNTRY, false) && last <= FNE_LAST_MONTH)
+		if (is_of(r, AREA_COUNTRY) && last <= FNE_LAST_MONTH)
 			sums_add(&out->goal, r);
-		const bool here = is_of(r, where, out->by_quarter);
-		if (here)
-			add_times(out, r);
-		if (r->month < out->first || last >= out->first + out->months)
+		if (is_here && r->month / 12u >= out->first / 12 && r->month / 12u * 12 < end)
+			sums_add(&out->year[r->month / 12 - out->first / 12], r);
+		if (r->month < out->first || last >= end)
 			continue;
 		add_place(out, r);
-		if (here)
+		if (is_here)
 			sums_add(&out->chosen, r);
+		if (is_here && !r->is_year)
+			sums_add(&out->month[r->month - out->first], r);
 	}
-	set_never(g, out);
 	qualify_all(g, where, out);
 }

@@ -2,7 +2,7 @@
  * The sums that a page shows, from the facts of tracd and the choice of a reader. The same sums are
  * on the page, in the pictures and in the files to download.
  *
- * Households are told by month for France and regions, and by quarter for départements.
+ * The low-income counts exist only for whole years that have ended.
  */
 #ifndef TRAC_PAGES_COUNTS_H
 #define TRAC_PAGES_COUNTS_H
@@ -28,8 +28,6 @@ struct sums {
 	/* Hand-overs of this period, in the whole network, whose place and household are not yet
 	 * reported. Any of them may belong to this territory. */
 	uint64_t unattributed;
-	uint64_t withdrawn;
-	bool late, has_unplaced;       /* as in struct facts_row */
 };
 
 struct counts {
@@ -38,17 +36,17 @@ struct counts {
 	struct sums chosen;            /* the period and the territory that were chosen */
 	unsigned now;                  /* the present month */
 	unsigned first, months;        /* the months of the period, up to the present one */
-	unsigned told;                 /* the last month in chosen of which households are told */
-	unsigned places_told;          /* the same for départements; 0: they tell none */
-	bool by_quarter;               /* a département was chosen */
+	bool is_department;            /* a département was chosen */
 	struct sums month[COUNTED_MONTHS_MAX];       /* of the chosen territory */
-	struct sums quarter[COUNTED_MONTHS_MAX / 3 + 1];   /* the same, from the first quarter on */
+	struct sums year[COUNTED_MONTHS_MAX / 12 + 1];   /* the same, from the first year on */
 	struct sums place[PLACES_MAX];               /* of the chosen period, as place_at() */
 	struct sums elsewhere;                       /* unknown, or not on the map */
 	/* Which places a page lists: the chosen region, or that around a département; "": all. */
 	char around[4];
 };
 
+/* Returns the last year up to that month whose low-income counts are published, or 0. */
+unsigned counts_last_year(const struct facts_figures *g, unsigned month);
 void counts_make(const struct facts_figures *g, const struct choice *c, struct counts *out);
 /* A number with its status, for people: "1 234", "at least 1 234", "not yet known" or "secret". */
 const char *told_text(const struct page *p, const struct told *t, char out[NUMBER_ROOM]);

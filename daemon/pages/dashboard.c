@@ -38,7 +38,7 @@ static void default_territory(const struct facts_figures *g, char out[4])
 		snprintf(out, 4, "R%.2s", region);
 }
 
-/* The published months of a year, which can be compared with the same months a year earlier. */
+/* The months of a year that are over, which can be compared with the same months a year earlier. */
 static void choose_year(const struct facts_figures *g, unsigned year, struct choice *c)
 {
 	c->from = year * 12;
@@ -50,7 +50,7 @@ static void choose_year(const struct facts_figures *g, unsigned year, struct cho
 			 c->to % 12 + 1);
 }
 
-/* Counts the last published year, or else all months. Returns false if neither has the devices. */
+/* Counts the latest year, or else all months. Returns false if neither has the devices. */
 static bool count_default_period(struct dashboard *d, bool (*has_devices)(const struct sums *))
 {
 	struct choice *c = &d->choice;
@@ -71,19 +71,11 @@ static bool has_hand_overs(const struct sums *s)
 	return s->of[FACTS_OUT].is > 0;
 }
 
-/* A region counts a hand-over only once the recipient's département is reported. The page shows
- * France while only that view has hand-overs, unless the hub's own region has not begun at all. */
 static void count_default(struct dashboard *d)
 {
-	char *territory = d->choice.department;
-	default_territory(d->facts, territory);
-	if (count_default_period(d, has_hand_overs))
-		return;
-	const bool is_idle = *d->facts->region && !sums_have_devices(&d->counts.chosen);
-	const bool shows_france = !is_idle && has_hand_overs(&d->counts.programme);
-	if (shows_france)
-		*territory = '\0';
-	count_default_period(d, shows_france ? has_hand_overs : sums_have_devices);
+	default_territory(d->facts, d->choice.department);
+	if (!count_default_period(d, has_hand_overs))
+		count_default_period(d, sums_have_devices);
 }
 
 static void count(struct dashboard *d)
@@ -209,7 +201,7 @@ static bool was_recording(const struct dashboard *d, unsigned from, unsigned to)
 	unsigned active = 0; /* one bit for each month; a compared period has at most 12 */
 	bool has_begun = false;
 	for (const struct facts_row *r = g->row; r < g->row + g->count; r++) {
-		if (r->months || r->month > to)
+		if (r->is_year || r->month > to)
 			continue;
 		if (r->month >= from)
 			active |= 1u << (r->month - from);
@@ -262,11 +254,8 @@ static bool count_past(const struct dashboard *d, struct sums *out)
 static bool is_unrecorded(const struct dashboard *d, enum facts_number number)
 {
 	const struct counts *n = &d->counts;
-	const bool is_of_recipients = number < FACTS_HOUSEHOLDS || number == FACTS_OUT;
-	if (n->chosen.of[number].status != FIGURE_UNKNOWN || !sums_have_devices(&n->chosen)
-	    || d->facts->waiting || (is_of_recipients && n->chosen.unattributed))
-		return false;
-	return number >= FACTS_HOUSEHOLDS || n->told == n->first + n->months - 1;
+	return number >= FACTS_HOUSEHOLDS && n->chosen.of[number].status == FIGURE_UNKNOWN
+	       && sums_have_devices(&n->chosen) && !d->facts->waiting;
 }
 
 static const char *figure_text(const struct dashboard *d, enum facts_number number,
@@ -275,6 +264,44 @@ static const char *figure_text(const struct dashboard *d, enum facts_number numb
 	if (is_unrecorded(d, number))
 		return say(d->page, "aucun enregistré", "none recorded");
 	return told_short(d->page, &d->counts.chosen.of[number], out);
+}
+
+static void write_last_year(const struct dashboard *d, unsigned year)
+{
+	const struct page *p = d->page;
+	struct counts *n = malloc(sizeof *n);
+	struct choice whole = d->choice;
+	char text[NUMBER_ROOM];
+	whole.from = year * 12;
+	whole.to = whole.from + 11;
+	counts_make(d->facts, &whole, n);
+	html_write(p, say(p, " <small>Année %u\u00a0: %s</small>", " <small>Year %u: %s</small>"),
+		   year, told_short(p, &n->chosen.of[FACTS_GIVEN], text));
+	free(n);
+}
+
+/* Shows the last published low-income count if the period has none, and says when the next one
+ * appears. */
+static void write_publication(const struct dashboard *d)
+{
+	const struct page *p = d->page;
+	const unsigned year = (d->counts.first + d->counts.months - 1) / 12;
+	const unsigned published = counts_last_year(d->facts, year * 12 + 11);
+	if (published && d->counts.chosen.of[FACTS_GIVEN].never)
+		write_last_year(d, published);
+	if (published == year)
+		return;
+	if (year * 12 + 11 > d->facts->told)
+		html_write(p,
+			   say(p,
+			       " <small>Année %u\u00a0: publié à partir du 10 janvier %u</small>",
+			       " <small>Year %u: published from 10 January %u</small>"),
+			   year, year + 1);
+	else
+		html_write(p,
+			   say(p, " <small>Année %u\u00a0: attend les totaux des ateliers</small>",
+			       " <small>Year %u: awaits the workshops' totals</small>"),
+			   year);
 }
 
 /* Returns whether the figures are compared with the year before. */
@@ -287,14 +314,13 @@ static bool write_figures(const struct dashboard *d)
 		{ FACTS_COLLECTED, "appareils collectés", "devices collected" },
 		{ FACTS_MADE, "déclarés reconditionnés", "declared refurbished" },
 		{ FACTS_OUT, "remis à des bénéficiaires", "given to recipients" },
-		{ FACTS_GIVEN, "à des ménages modestes", "to low-income households" },
+		{ FACTS_GIVEN, "à des ménages modestes (indicateur FNE, I03)",
+		  "to low-income households (FNE indicator, I03)" },
 	};
 	const struct page *p = d->page;
 	struct sums past;
 	char text[NUMBER_ROOM];
 	const bool has_past = count_past(d, &past);
-	const bool is_unpublished = !d->counts.by_quarter
-				    && d->counts.first + d->counts.months - 1 > d->facts->told;
 	html_write(p, "<ul class=\"figures\">\n");
 	for (unsigned i = 0; i < sizeof key / sizeof *key; i++) {
 		const struct told *t = &d->counts.chosen.of[key[i].number];
@@ -304,12 +330,10 @@ static bool write_figures(const struct dashboard *d)
 									    : "",
 			   figure_text(d, key[i].number, text),
 			   say(p, key[i].french, key[i].english));
-		if (key[i].number == FACTS_GIVEN && t->status == FIGURE_UNKNOWN && is_unpublished)
-			html_write(p, " <small>%s</small>",
-				   say(p, "publié le 10 du mois suivant",
-				       "published on the 10th of the next month"));
-		if (has_past)
+		if (has_past && !t->never)
 			write_change(d, t, &past.of[key[i].number]);
+		if (key[i].number == FACTS_GIVEN && !d->facts->own)
+			write_publication(d);
 		html_write(p, "</li>\n");
 	}
 	html_write(p, "</ul>\n");
@@ -354,7 +378,7 @@ static void write_period(const struct dashboard *d, bool has_past)
 		write_chip(d, strcmp(text, c->period) ? other.period : text, c->department, text);
 	}
 	write_chip(d, "", c->department, say(p, "Depuis 2023", "Since 2023"));
-	if (d->counts.by_quarter)
+	if (d->counts.is_department)
 		write_chip(d, c->period, d->counts.around, place_title(d->counts.around, text));
 	else if (*c->department)
 		write_chip(d, c->period, "", territory_name(d->facts, "", p->french, text));
@@ -375,9 +399,6 @@ static void write_note(const struct page *p, const char *format, uint64_t count)
 static void write_gaps(const struct dashboard *d)
 {
 	const struct page *p = d->page;
-	/* the default period ends before the months that its chart shows as incomplete */
-	const uint64_t unattributed = d->choice.is_default ? d->counts.programme.unattributed
-							   : d->counts.chosen.unattributed;
 	if (d->facts->own)
 		write_note(
 			p,
@@ -396,28 +417,6 @@ static void write_gaps(const struct dashboard *d)
 			    "The numbers are being computed and will be complete in a few minutes. "
 			    "Records left to count: %s."),
 			d->facts->waiting);
-	if (unattributed)
-		write_note(
-			p,
-			say(p,
-			    "<b>Remises pas encore attribuées\u00a0: %s</b> dans tout le réseau. Les ateliers "
-			    "indiquent le département et le public des bénéficiaires le 3 du mois suivant, "
-			    "et le nombre de ménages modestes est publié le 10.",
-			    "<b>Hand-overs not yet attributed: %s</b> in the whole network. Workshops report "
-			    "the recipients' département and type of household on the 3rd of the next "
-			    "month, and the number of low-income households is published on the 10th."),
-			unattributed);
-	/* These include the hand-overs of the period that are not yet attributed. */
-	const uint64_t unplaced = d->counts.elsewhere.of[FACTS_OUT].is;
-	if (*d->choice.department && unplaced > d->counts.chosen.unattributed)
-		write_note(
-			p,
-			say(p,
-			    "<b>Remises sans département connu\u00a0: %s</b> dans tout le réseau. Elles "
-			    "ne comptent dans aucune région.",
-			    "<b>Hand-overs with no known département: %s</b> in the whole network. They "
-			    "count in no region."),
-			unplaced - d->counts.chosen.unattributed);
 }
 
 static void write_silent(const struct dashboard *d)
@@ -506,29 +505,21 @@ static void write_sources(const struct dashboard *d)
 	html_write(
 		p, "</p>\n<p><small>%s",
 		say(p,
-		    "Le nombre de ménages modestes est publié le 10 du mois suivant, "
-		    "et par trimestre pour un département.",
-		    "The number of low-income households is published on the 10th of the next month, "
-		    "and by quarter for a département."));
+		    "Le nombre d'appareils remis à des ménages modestes (I03) est l'indicateur de France "
+		    "Numérique Ensemble (FNE). Il n'est publié que pour les années terminées, là où "
+		    "habitent les ménages. Les autres chiffres comptent là où est l'atelier.",
+		    "The number of devices given to low-income households (I03) is the indicator of France "
+		    "Numérique Ensemble (FNE). It is published only for years that have ended, where the "
+		    "households live. The other figures count where the workshop is."));
 	if (g->threshold > 1)
 		html_write(
 			p,
 			say(p,
-			    " «\u00a0Secret\u00a0»\u00a0: le nombre est masqué s'il y a moins de %u ménages modestes, "
-			    "ou presque aucun autre bénéficiaire, car on pourrait les reconnaître. Un minimum arrondi "
-			    "peut alors le remplacer.",
-			    " \"Secret\": the number is withheld if there are fewer than %u low-income "
-			    "households, or hardly any other recipients, because they could be identified. "
-			    "A rounded lower bound may then replace it."),
+			    " Pour que personne ne soit reconnu, il est arrondi vers le bas à un multiple "
+			    "de %u, et secret quand il est petit.",
+			    " So that nobody can be identified, it is rounded down to a multiple of %u, "
+			    "and secret if it is small."),
 			g->threshold);
-	if (g->threshold > 1)
-		html_write(
-			p, " %s",
-			say(p,
-			    "Une fois l'année terminée, son total comprend aussi un compte arrondi de ce que "
-			    "ses mois et trimestres secrets omettaient. Il peut donc dépasser leur somme.",
-			    "Once a year has ended, its total also includes a rounded count of what its "
-			    "secret months and quarters left out. It can therefore exceed their sum."));
 	html_write(p, "</small></p>\n</section>\n");
 }
 
@@ -556,7 +547,8 @@ static void write_downloads(const struct dashboard *d)
 		   "<div class=\"actions\">\n",
 		   say(p, "Télécharger ces chiffres", "Download these figures"),
 		   say(p, "Licence Ouverte 2.0", "Open Licence 2.0 (Etalab)"));
-	write_download(d, " primary", "months", "csv", say(p, "Par mois (CSV)", "By month (CSV)"));
+	write_download(d, " primary", "years", "csv", say(p, "Par année (CSV)", "By year (CSV)"));
+	write_download(d, "", "months", "csv", say(p, "Par mois (CSV)", "By month (CSV)"));
 	write_download(d, "", "departments", "csv",
 		       say(p, "Par département (CSV)", "By département (CSV)"));
 	write_download(d, "", "figures", "json", say(p, "Tout (JSON)", "Everything (JSON)"));
@@ -593,8 +585,7 @@ static bool has_places(const struct counts *n)
 static void write_content(const struct dashboard *d)
 {
 	const struct page *p = d->page;
-	const bool has_data = sums_have_devices(&d->counts.chosen)
-			      || (d->counts.months && d->counts.chosen.unattributed);
+	const bool has_data = sums_have_devices(&d->counts.chosen);
 	bool has_past = false;
 	html_hatch(p);
 	write_hero(d);
@@ -658,18 +649,19 @@ void dashboard_write_share(const struct page *p, const struct facts_figures *g)
 		return;
 	d->page = p;
 	d->facts = g;
-	d->choice.is_default = true;
+	d->choice.from = counts_last_year(g, UINT16_MAX) * 12;
+	d->choice.to = d->choice.from + 11;
 	count(d);
 	const struct told *part = &d->counts.chosen.of[FACTS_GIVEN];
 	const struct told *all = &d->counts.chosen.of[FACTS_OUT];
-	/* In a period without an end, households are reported later than hand-overs. */
-	if (d->choice.to && told_is_exact(part) && told_is_exact(all) && all->is
-	    && part->is <= all->is) {
+	if (d->choice.from && part->is && told_is_exact(all) && part->is <= all->is) {
 		html_write(p, "<li><span class=\"tile\"%s></span> <p><strong>", ICON("people"));
-		html_write(p,
-			   say(p, "%u\u00a0%% des appareils remis vont à des ménages modestes",
-			       "%u%% of the devices handed over go to low-income households"),
-			   (unsigned)(part->is * 100 / all->is));
+		html_write(
+			p,
+			say(p,
+			    "Au moins %u\u00a0%% des appareils remis vont à des ménages modestes",
+			    "At least %u%% of the devices handed over go to low-income households"),
+			(unsigned)(part->is * 100 / all->is));
 		html_write(p, "</strong> <small>%s, %s, %s.</small></p></li>\n",
 			   chosen_name(d, place),
 			   say(p, "tous dons confondus", "all gifts together"), d->period);

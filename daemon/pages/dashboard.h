@@ -14,7 +14,7 @@ struct dashboard {
 	struct counts counts;
 };
 
-/* Writes a row with the share of low-income households, if the dashboard shows both its numbers. */
+/* Writes a row with the share of low-income households, in the last published year. */
 void dashboard_write_share(const struct page *p, const struct facts_figures *g);
 
 /* --- dashboard_text.c --- */

@@ -123,28 +123,13 @@ static void draw_gaps(const struct chart *c)
 	}
 }
 
-static void draw_part(const struct chart *c, unsigned month, const char *color, uint64_t low,
-		      uint64_t high)
+static void draw_bar(const struct chart *c, unsigned month, uint64_t value)
 {
-	if (high > low)
+	if (value)
 		html_write(
 			c->page,
-			"<rect class=\"%s\" x=\"%.2f%%\" width=\"%.2f%%\" y=\"%u\" height=\"%u\"/>",
-			color, x_of(c, month, .175), c->step * .65, y_of(c, high),
-			y_of(c, low) - y_of(c, high));
-}
-
-/* The rest of a bar is "other users" only if the households in it are known exactly. */
-static bool is_split(const struct chart *c, unsigned month)
-{
-	return told_is_exact(&month_at(c, month)->of[FACTS_GIVEN]);
-}
-
-/* Devices for recipients of any situation are striped in both colours, because a plain bar would
- * seem to have no low-income household. A département has only such bars. */
-static const char *mixed_color(const struct chart *c)
-{
-	return c->counts.by_quarter ? "q3" : "mixed";
+			"<rect class=\"q4\" x=\"%.2f%%\" width=\"%.2f%%\" y=\"%u\" height=\"%u\"/>",
+			x_of(c, month, .175), c->step * .65, y_of(c, value), BASE - y_of(c, value));
 }
 
 static void draw_month(const struct chart *c, unsigned month)
@@ -155,11 +140,7 @@ static void draw_month(const struct chart *c, unsigned month)
 	char text[NUMBER_ROOM];
 	if (!given)
 		return;
-	const struct told *households = &month_at(c, month)->of[FACTS_GIVEN];
-	uint64_t low = told_has_number(households) ? households->is : 0;
-	low = low < given->is ? low : given->is;
-	draw_part(c, month, is_split(c, month) ? "q2" : mixed_color(c), low, given->is);
-	draw_part(c, month, "q4", 0, low);
+	draw_bar(c, month, given->is);
 	if (past && past->is)
 		html_write(p,
 			   "<rect class=\"past\" x=\"%.2f%%\" width=\"%.2f%%\" "
@@ -204,10 +185,6 @@ static void draw_chart(const struct chart *c)
 		say(p,
 		    "Appareils remis par mois. Les mêmes chiffres sont dans le tableau qui suit.",
 		    "Devices given by month. The following table has the same numbers."));
-	html_write(p,
-		   "<pattern id=\"mixed\" width=\"8\" height=\"8\" patternUnits=\"userSpaceOnUse\" "
-		   "patternTransform=\"rotate(45)\"><path d=\"M0 0h8v8H0z\"/>"
-		   "<path d=\"M0 0h4v8H0z\"/></pattern>\n");
 	for (uint64_t value = 0; value <= c->top; value += grid_step(c->top))
 		html_write(p, "<line x1=\"%.0f%%\" x2=\"100%%\" y1=\"%u\" y2=\"%u\"/>", c->left,
 			   y_of(c, value), y_of(c, value));
@@ -221,25 +198,11 @@ static void draw_chart(const struct chart *c)
 static void write_legend(const struct chart *c)
 {
 	const struct page *p = c->page;
-	bool has_split = false, has_whole = false, has_bound = false;
-	for (unsigned month = c->first; month < c->first + c->months; month++) {
-		const struct told *given = given_in(c, month);
-		has_bound |= given && !is_complete(c, month);
-		if (!given || !given->is)
-			continue;
-		has_split |= told_has_number(&month_at(c, month)->of[FACTS_GIVEN]);
-		has_whole |= !is_split(c, month);
-	}
+	bool has_bound = false;
+	for (unsigned month = c->first; month < c->first + c->months; month++)
+		has_bound |= given_in(c, month) && !is_complete(c, month);
 	html_write(p, "<ul class=\"legend\" aria-hidden=\"true\">\n");
-	if (has_split) {
-		html_legend_item(p, "q4", say(p, "Ménages modestes", "Low-income households"));
-		html_legend_item(p, "q2", say(p, "Autres bénéficiaires", "Other recipients"));
-	}
-	if (has_whole)
-		html_legend_item(p, mixed_color(c),
-				 c->counts.by_quarter ? say(p, "Tous publics", "All recipients")
-						      : say(p, "Répartition secrète ou inconnue",
-							    "Split secret or not known"));
+	html_legend_item(p, "q4", say(p, "Tous publics", "All recipients"));
 	if (c->has_past)
 		html_legend_item(p, "past", say(p, "Un an plus tôt", "A year earlier"));
 	if (has_bound)
@@ -247,70 +210,29 @@ static void write_legend(const struct chart *c)
 	html_write(p, "</ul>\n");
 }
 
-static void write_cells(const struct page *p, const struct sums *s, bool has_households)
-{
-	write_table_cell(p, &s->of[FACTS_OUT]);
-	if (has_households)
-		write_table_cell(p, &s->of[FACTS_GIVEN]);
-	write_table_cell(p, &s->of[FACTS_MADE]);
-	write_table_cell(p, &s->of[FACTS_COLLECTED]);
-}
-
-static void write_head(const struct page *p, const char *name, const char *key, bool has_households)
-{
-	write_table_begin(p, name);
-	html_write(p, "<th scope=\"col\">%s</th>", key);
-	write_table_column(p, say(p, "Remis", "Given"));
-	if (has_households)
-		write_table_column(p, say(p, "Dont ménages modestes", "To low-income households"));
-	write_table_column(p, say(p, "Reconditionnés", "Refurbished"));
-	write_table_column(p, say(p, "Collectés", "Collected"));
-}
-
 static void write_months(const struct chart *c)
 {
 	const struct page *p = c->page;
 	char name[NUMBER_ROOM];
-	write_head(p, say(p, "Appareils par mois", "Devices by month"), say(p, "Mois", "Month"),
-		   !c->counts.by_quarter);
+	write_table_begin(p, say(p, "Appareils par mois", "Devices by month"));
+	html_write(p, "<th scope=\"col\">%s</th>", say(p, "Mois", "Month"));
+	write_table_column(p, say(p, "Remis", "Given"));
+	write_table_column(p, say(p, "Reconditionnés", "Refurbished"));
+	write_table_column(p, say(p, "Collectés", "Collected"));
 	if (c->has_past)
 		write_table_column(p, say(p, "Remis un an plus tôt", "Given a year earlier"));
 	write_table_body(p);
 	for (unsigned month = c->first; month_at(c, month); month++) {
 		html_write(p, "<tr><th scope=\"row\">%s%s</th>", html_month(p, month, name),
 			   month == c->counts.now ? say(p, " (en cours)", " (so far)") : "");
-		write_cells(p, month_at(c, month), !c->counts.by_quarter);
+		write_table_cell(p, &month_at(c, month)->of[FACTS_OUT]);
+		write_table_cell(p, &month_at(c, month)->of[FACTS_MADE]);
+		write_table_cell(p, &month_at(c, month)->of[FACTS_COLLECTED]);
 		if (c->has_past)
 			write_table_cell(p, &month_at(c, month - 12)->of[FACTS_OUT]);
 		html_write(p, "</tr>\n");
 	}
 	html_write(p, "</tbody></table></div>\n");
-}
-
-/* A département publishes its households only by quarter. */
-static void write_quarters(const struct chart *c)
-{
-	const struct page *p = c->page;
-	char name[NUMBER_ROOM];
-	write_head(p, say(p, "Appareils par trimestre", "Devices by quarter"),
-		   say(p, "Trimestre", "Quarter"), true);
-	write_table_body(p);
-	for (unsigned month = (c->first + 2) / 3 * 3; month_at(c, month); month += 3) {
-		html_write(p, "<tr><th scope=\"row\">%s%s</th>", html_quarter(p, month, name),
-			   month + 2 >= c->counts.now ? say(p, " (en cours)", " (so far)") : "");
-		write_cells(p, &c->counts.quarter[month / 3 - c->counts.first / 3], true);
-		html_write(p, "</tr>\n");
-	}
-	html_write(p, "</tbody></table></div>\n");
-}
-
-static bool has_secret_month(const struct chart *c)
-{
-	for (unsigned month = c->first; month_at(c, month); month++) {
-		if (month_at(c, month)->of[FACTS_GIVEN].status == FIGURE_SECRET)
-			return true;
-	}
-	return false;
 }
 
 void dashboard_chart(const struct dashboard *d)
@@ -331,19 +253,9 @@ void dashboard_chart(const struct dashboard *d)
 	write_legend(c);
 	html_write(p, "</header>\n");
 	draw_chart(c);
-	if (!c->counts.by_quarter && has_secret_month(c))
-		html_write(
-			p, "<p><small>%s</small></p>\n",
-			say(p,
-			    "Un mois secret ne vaut pas zéro\u00a0: ses ménages modestes sont dans la partie "
-			    "rayée. Leur nombre est masqué pour que personne ne puisse être reconnu.",
-			    "A secret month is not zero: its low-income households are in the striped "
-			    "part. Their number is withheld so that nobody can be identified."));
 	html_write(p, "<details><summary>%s</summary>\n",
 		   say(p, "Voir les chiffres mois par mois", "See the figures month by month"));
 	write_months(c);
-	if (c->counts.by_quarter)
-		write_quarters(c);
 	html_write(p, "</details>\n</section>\n");
 	free(c);
 }

@@ -21,8 +21,6 @@ struct area {
 
 struct map {
 	const struct dashboard *dashboard;
-	/* The whole quarters of the period that are published, for the column of households. */
-	struct counts quarters;
 	bool has_households; /* The table has that column. */
 	unsigned count;
 	struct area area[PLACES_MAX]; /* the most devices first */
@@ -225,7 +223,7 @@ static bool is_all_secret(const struct map *m)
 {
 	bool has_secret = false;
 	for (const struct area *a = m->area; a < m->area + m->count; a++) {
-		const struct told *t = &m->quarters.place[a->index].of[FACTS_GIVEN];
+		const struct told *t = &a->sums->of[FACTS_GIVEN];
 		if (t->is)
 			return false;
 		has_secret |= t->status == FIGURE_SECRET;
@@ -233,12 +231,12 @@ static bool is_all_secret(const struct map *m)
 	return has_secret;
 }
 
-static void write_cells(const struct map *m, const struct sums *period, const struct sums *quarters)
+static void write_cells(const struct map *m, const struct sums *period)
 {
 	const struct dashboard *d = m->dashboard;
 	write_table_cell(d->page, &period->of[FACTS_OUT]);
 	if (m->has_households)
-		write_table_cell(d->page, &quarters->of[FACTS_GIVEN]);
+		write_table_cell(d->page, &period->of[FACTS_GIVEN]);
 	html_write(d->page, "</tr>\n");
 }
 
@@ -261,7 +259,7 @@ static void write_rows(const struct map *m, const char *name, unsigned from, uns
 								       : " aria-current=\"true\"");
 		html_text(p, a->place.name);
 		html_write(p, "</a></th>");
-		write_cells(m, a->sums, &m->quarters.place[a->index]);
+		write_cells(m, a->sums);
 	}
 	html_write(p, "</tbody>\n");
 }
@@ -276,12 +274,12 @@ static void write_total(const struct map *m)
 	if (!*n->around && n->elsewhere.of[FACTS_OUT].is) {
 		html_write(p, "<tr><th scope=\"row\">%s</th>",
 			   say(p, "Autre ou inconnu", "Other or unknown"));
-		write_cells(m, &n->elsewhere, &m->quarters.elsewhere);
+		write_cells(m, &n->elsewhere);
 	}
 	html_write(p, "<tr><th scope=\"row\">");
 	html_text(p, territory_name(d->facts, n->around, p->french, place));
 	html_write(p, "</th>");
-	write_cells(m, &n->chosen, &m->quarters.chosen);
+	write_cells(m, &n->chosen);
 	html_write(p, "</tfoot>");
 }
 
@@ -302,12 +300,14 @@ static void write_table(const struct map *m)
 			 : say(p, "Les %u départements", "The %u départements"),
 		 shown);
 	html_card(p, text);
-	if (m->has_households && (n->places_told + 1 != n->first + n->months || n->first % 3))
-		html_write(p, "<small>%s %s.</small>\n",
-			   say(p, "Ménages modestes\u00a0:", "Low-income households:"),
-			   period_phrase(p, m->quarters.first, n->places_told, text));
+	if (m->has_households)
+		html_write(
+			p, "<small>%s</small>\n",
+			say(p,
+			    "Les ménages modestes comptent là où ils habitent, par année terminée.",
+			    "Low-income households count where they live, by completed year."));
 	write_rows(m, say(p, "Chiffres par département", "Figures by département"), 0, shown);
-	if (!n->by_quarter)
+	if (!n->is_department)
 		write_total(m);
 	html_write(p, "</table></div>\n");
 	if (shown < m->count) {
@@ -318,7 +318,7 @@ static void write_table(const struct map *m)
 		write_rows(m, text, shown, m->count);
 		html_write(p, "</table></div>\n</details>\n");
 	}
-	if (n->places_told && !m->has_households)
+	if (!n->chosen.of[FACTS_GIVEN].never && !m->has_households)
 		html_write(
 			p, "<p><small>%s</small></p>\n",
 			say(p,
@@ -333,23 +333,18 @@ void dashboard_places(const struct dashboard *d)
 {
 	const struct page *p = d->page;
 	struct map *m = calloc(1, sizeof *m);
-	struct choice quarters = d->choice;
 	if (!m) {
 		p->out->failed = true;
 		return;
 	}
 	m->dashboard = d;
-	quarters.from = (d->counts.first + 2) / 3 * 3;
-	quarters.to = d->counts.places_told;
-	if (quarters.to)
-		counts_make(d->facts, &quarters, &m->quarters);
 	choose_areas(m);
 	choose_classes(m);
-	m->has_households = d->counts.places_told && !is_all_secret(m);
+	m->has_households = !d->counts.chosen.of[FACTS_GIVEN].never && !is_all_secret(m);
 	html_write(p, "<div class=\"cols\">\n");
 	html_card(p, say(p, "Appareils remis, par département", "Devices given, by département"));
 	html_write(p, "<small>%s, %s.</small>\n",
-		   say(p, "Là où habite le bénéficiaire", "Where the recipient lives"), d->period);
+		   say(p, "Là où est l'atelier", "Where the workshop is"), d->period);
 	draw_map(m);
 	write_legend(m);
 	html_write(

@@ -79,6 +79,7 @@ static void write_publication(const struct page *p, const struct facts_open *d)
 static void write_live(const struct page *p)
 {
 	static const struct file file[] = {
+		{ "years.csv", ICON("calendar3"), "Par année", "By year" },
 		{ "months.csv", ICON("calendar3"), "Par mois", "By month" },
 		{ "departments.csv", ICON("geo-alt"), "Par département", "By département" },
 		{ "figures.json", ICON("braces"), "Tous les chiffres, en JSON", "All figures as JSON" },
@@ -132,17 +133,15 @@ static void write_statuses(const struct page *p)
 		{ "Exact", "Exact", "Tous les ateliers concernés ont transmis leurs chiffres.",
 		  "All workshops concerned have reported." },
 		{ "Au moins (≥)", "At least (≥)",
-		  "Le vrai nombre peut être plus élevé\u00a0: un atelier n'a rien transmis, des remises ne sont "
-		  "pas encore attribuées à un département, ou un mois est secret. Quand presque tous les "
-		  "bénéficiaires sont modestes, leur nombre est arrondi vers le bas.",
-		  "The true number may be higher: a workshop has not reported, some hand-overs are not yet "
-		  "attributed to a département, or a month is secret. When nearly all recipients have a low "
-		  "income, their number is rounded down." },
+		  "Le vrai nombre peut être plus élevé\u00a0: un atelier n'a rien transmis, ou le nombre est "
+		  "arrondi vers le bas, comme l'est toujours celui des ménages modestes.",
+		  "The true number may be higher: a workshop has not reported, or the number is rounded "
+		  "down, as that of low-income households always is." },
 		{ "Pas encore connu (–)", "Not yet known (–)",
-		  "Ce n'est pas zéro. Le nombre de ménages modestes est publié le 10 du mois suivant\u00a0: "
-		  "par mois pour les régions, par trimestre pour les départements.",
-		  "This is not zero. The number of low-income households is published on the 10th of the "
-		  "next month: by month for regions, by quarter for départements." },
+		  "Ce n'est pas zéro. Le nombre de ménages modestes d'une année est publié à partir du "
+		  "10 janvier suivant.",
+		  "This is not zero. A year's number of low-income households is published from the next "
+		  "10 January." },
 		{ "Secret", "Secret",
 		  "Le nombre est masqué, car on pourrait reconnaître les personnes\u00a0: il y a trop peu de "
 		  "ménages modestes, ou trop peu d'autres bénéficiaires.",
@@ -151,10 +150,10 @@ static void write_statuses(const struct page *p)
 		{ "Case vide, au statut «\u00a0secret\u00a0»", "Empty cell with the status \"secret\"",
 		  "Le nombre n'est jamais publié à ce niveau, quelle que soit sa valeur. Les appareils partis "
 		  "sans effacement enregistré ne sont publiés que pour tout le réseau, et les ménages "
-		  "modestes d'un département ne sont pas publiés par mois.",
+		  "modestes ne sont publiés que par année.",
 		  "The number is never published at this level, whatever its value. Devices that left without "
-		  "a recorded wipe are published only for the whole network, and a département's "
-		  "low-income households are not published by month." },
+		  "a recorded wipe are published only for the whole network, and low-income "
+		  "households only by year." },
 	};
 	html_card(p, say(p, "Comment lire un chiffre", "How to read a figure"));
 	html_write(p, "<dl class=\"facts terms\">\n");

@@ -14,7 +14,7 @@ struct download {
 	const struct counts *n;
 };
 
-/* A month or a département: "2026-03", "31". name: that of the latter, else NULL. */
+/* A year, a month or a département: "2026", "2026-03", "31". Only the last has a name. */
 typedef void write_row(const struct download *d, const char *key, const char *name,
 		       const struct sums *s, bool first);
 
@@ -25,6 +25,17 @@ static void each_month(const struct download *d, write_row *write)
 		const unsigned month = d->n->first + i;
 		snprintf(key, sizeof key, "%04u-%02u", month / 12 % 10000, month % 12 + 1);
 		write(d, key, NULL, &d->n->month[i], i == 0);
+	}
+}
+
+/* The whole years that the period touches. */
+static void each_year(const struct download *d, write_row *write)
+{
+	const unsigned first = d->n->first / 12, end = d->n->first + d->n->months;
+	char key[8];
+	for (unsigned year = first; d->n->months && year * 12 < end; year++) {
+		snprintf(key, sizeof key, "%04u", year % 10000);
+		write(d, key, NULL, &d->n->year[year - first], year == first);
 	}
 }
 
@@ -172,6 +183,14 @@ void page_months_csv(const struct page *p, const struct facts_figures *g, const 
 	each_month(&d, csv_row);
 }
 
+void page_years_csv(const struct page *p, const struct facts_figures *g, const struct choice *c,
+		    const struct counts *n)
+{
+	const struct download d = { p, g, c, n };
+	csv_head(&d, "year", "Année");
+	each_year(&d, csv_row);
+}
+
 void page_places_csv(const struct page *p, const struct facts_figures *g, const struct choice *c,
 		     const struct counts *n)
 {
@@ -215,7 +234,7 @@ static void json_row(const struct download *d, const char *key, const char *name
 		     const struct sums *s, bool first)
 {
 	write_format(d->p->out, "%s\n    {\"%s\": \"%s\", ", first ? "" : ",",
-		     name ? "department" : "month", key);
+		     name ? "department" : strchr(key, '-') ? "month" : "year", key);
 	json_sums(s, d->p->out);
 }
 
@@ -234,7 +253,9 @@ void page_json(const struct page *p, const struct facts_figures *g, const struct
 	json_sums(&n->programme, out);
 	write_format(out, ",\n  \"chosen\": {");
 	json_sums(&n->chosen, out);
-	write_format(out, ",\n  \"months\": [");
+	write_format(out, ",\n  \"years\": [");
+	each_year(&d, json_row);
+	write_format(out, "\n  ],\n  \"months\": [");
 	each_month(&d, json_row);
 	write_format(out, "\n  ],\n  \"departments\": [");
 	each_place(&d, json_row);

@@ -21,12 +21,9 @@ static void write_row(struct buffer *out, const struct facts_row *r)
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++)
 		some |= (r->number[i] > 0) << i;
 	write_u16(out, r->month);
-	write_u8(out, (uint8_t)(r->months | r->has_unplaced << 4 | !!r->withdrawn << 5 |
-				r->late << 6 | r->secret << 7));
+	write_u8(out, r->is_year);
 	write_bytes(out, r->place, 3);
 	write_u8(out, (uint8_t)some);
-	if (r->withdrawn)
-		write_u32(out, r->withdrawn);
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {
 		uint32_t n = r->number[i];
 		for (; n > 127; n >>= 7)
@@ -39,12 +36,8 @@ static void write_row(struct buffer *out, const struct facts_row *r)
 static void read_row(struct reader *in, struct facts_row *r)
 {
 	r->month = read_u16(in);
-	const uint8_t months = read_u8(in), *place = read_bytes(in, 3), some = read_u8(in);
-	r->months = months & 15;
-	r->has_unplaced = months & 16;
-	r->withdrawn = months & 32 ? read_u32(in) : 0;
-	r->late = months & 64;
-	r->secret = months > 127;
+	r->is_year = read_u8(in) != 0;
+	const uint8_t *place = read_bytes(in, 3), some = read_u8(in);
 	if (place)
 		memcpy(r->place, place, 3);
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++) {

@@ -38,18 +38,13 @@ enum facts_number {
 	FACTS_NUMBERS
 };
 
-/* What was counted in a month and a département, but for households; or what is told of these
- * (proto/publication/publication.h), also in a region or everywhere. All numbers are 0 without a
- * row. */
+/* The devices of the workshops of one département in one month, or the published low-income counts
+ * of a year (proto/publication/publication.h). All numbers are 0 without a row. */
 struct facts_row {
-	uint16_t month;                /* year * 12 + month - 1 */
-	uint8_t months;                /* as in struct household_told; 0: not of households */
-	bool secret;                   /* the numbers are only lower bounds, usually 0 */
-	bool late;                     /* more households may have been served */
-	bool has_unplaced;             /* workshops there gave devices without a département */
+	uint16_t month;                /* year * 12 + month - 1; January for a year */
+	bool is_year;
 	char place[4];                 /* "31"; "": not known; of households also "R76" and "FR" */
 	uint32_t number[FACTS_NUMBERS];
-	uint32_t withdrawn;            /* of households: hand-overs that no longer count */
 };
 
 struct facts_workshop {
@@ -67,7 +62,7 @@ struct facts_figures {
 	bool own;                      /* only of workshops whose logs concern this one */
 	uint16_t since;                /* first year that is told; 0: all are */
 	uint16_t threshold;            /* numbers from 1 to below this are secret */
-	uint16_t told;                 /* the last month of which households are told */
+	uint16_t told;                 /* the last month that counts as over */
 	char region[4];                /* of this hub: "R76"; "": it has none */
 	uint32_t count, workshops;
 	struct facts_row *row;         /* owned, like the next */

@@ -26,6 +26,8 @@ enum page_group { GROUP_FIGURES = 1, GROUP_DEVICES = 2, GROUP_VERIFY = 4, GROUP_
 
 void page_home(const struct page *p, const struct facts_figures *g, const struct choice *c);
 /* The same figures for programs, with names that stay; CSV is French if the address asks for it. */
+void page_years_csv(const struct page *p, const struct facts_figures *g, const struct choice *c,
+		    const struct counts *n);
 void page_months_csv(const struct page *p, const struct facts_figures *g, const struct choice *c,
 		     const struct counts *n);
 void page_places_csv(const struct page *p, const struct facts_figures *g, const struct choice *c,

@@ -189,15 +189,14 @@ static int answer_lost(struct asked *a, ProtobufCBinaryData id, struct buffer *b
 
 /* --- correcting --- */
 
-/* Whether others would read the same of both. */
-static bool is_same_to_others(const Trac__Event *a, const Trac__Event *b, enum stays what)
+static bool is_same_but_for_name(const Trac__Event *a, const Trac__Event *b)
 {
 	const Trac__Event *const both[2] = { a, b };
 	struct recipient_draft d;
 	struct buffer seen[2];
 	for (unsigned i = 0; i < 2; i++) {
 		buffer_init(&seen[i], ENTRY_SIZE_MAX);
-		pack(recipient_hidden(both[i], what, &d), &seen[i]);
+		pack(recipient_hidden(both[i], STAYS_NAME, &d), &seen[i]);
 	}
 	const bool is = seen[0].used == seen[1].used
 			&& !memcmp(seen[0].data, seen[1].data, seen[0].used);
@@ -206,10 +205,9 @@ static bool is_same_to_others(const Trac__Event *a, const Trac__Event *b, enum s
 	return is;
 }
 
-/* Keeps a hand-over that says something else of who got the device. */
+/* Renames the recipient of a hand-over. Hubs must see any other change, because it changes totals. */
 static int change(struct asked *a, struct span changed, struct fault *f)
 {
-	struct fault ignored;
 	Trac__Event *e = event_checked(changed, clock_wall_ms(), f);
 	if (!e)
 		return -1;
@@ -218,23 +216,18 @@ static int change(struct asked *a, struct span changed, struct fault *f)
 	if (row && !is_kept)
 		fault_set(f, FAULT_ABSENT, "this node keeps no recipient data for that event");
 	Trac__Event *was = is_kept ? recipients_event(row, f) : NULL;
-	Trac__Event *logged = was ? event_open(entry_of(a, e->id.data), &ignored) : NULL;
 	int rc = -1;
 	if (was) {
 		e->has_salt = true;
 		e->salt = was->salt;
-		/* A changed row counts again. If retained totals have its former values, they then
-		 * cover one hand-over too many, which is subtracted like a withdrawn one. */
-		rc = is_same_to_others(was, e, logged ? recipient_stays(logged) : STAYS_NAME)
-			     ? recipients_replace(a->privacy->privatedb, e,
-						  (struct recipient_flags){ 0 }, f)
-			     : fault_set(f, FAULT_REFUSED,
-					 "this value is in the signed log and cannot be "
-					 "edited. Correct the event with trac edit");
+		const struct recipient_flags flags = { .is_retained = row->retained };
+		rc = is_same_but_for_name(was, e)
+			     ? recipients_replace(a->privacy->privatedb, e, flags, f)
+			     : fault_set(
+				       f, FAULT_REFUSED,
+				       "only the recipient's name can be changed without an entry "
+				       "in the log. Correct the event with trac edit");
 	}
-	if (rc == 0)
-		indicators_note_corrected_household(a->privacy->indicators);
-	unpack_free(logged);
 	unpack_free(was);
 	unpack_free(row);
 	unpack_free(e);

@@ -170,6 +170,8 @@ int segment_seal(const struct replication *self, enum segment_readers readers, s
 		 struct buffer *out, struct fault *f);
 /* Fails if the segment is damaged, or was not made for this node. */
 int segment_open(const struct replication *self, struct span segment, struct buffer *body);
+/* Returns true for a segment that looks intact, but was not made for this node. */
+bool segment_is_for_others(const struct replication *self, struct span segment);
 
 /* Appends the key of a monthly report to a list for other hubs. Returns false if the event is no
  * report that this node can read. */

@@ -32,11 +32,14 @@ struct report_keys {
 	unsigned count, room;
 };
 
-/* The result is empty if the event is no report. */
+/* Returns the encrypted rows, or an empty span if the event has none. */
 static struct span sheet_of(const Trac__Event *e)
 {
 	const Trac__HandOvers *report = e->hand_overs;
-	return report ? (struct span){ report->sheet.data, report->sheet.len } : (struct span){ 0 };
+	if (!report)
+		return (struct span){ 0 };
+	const ProtobufCBinaryData rows = report->has_total ? report->total : report->sheet;
+	return (struct span){ rows.data, rows.len };
 }
 
 bool replication_write_report_key(const struct replication *self, const struct log_id *log,

@@ -88,6 +88,15 @@ bool segment_find_key(const struct replication *self, struct span segment,
 	return false;
 }
 
+bool segment_is_for_others(const struct replication *self, struct span segment)
+{
+	uint8_t key[LOCK_KEY_SIZE];
+	struct reader r;
+	const bool is = read_header(&r, segment) > 0 && !segment_find_key(self, segment, key);
+	explicit_bzero(key, sizeof key);
+	return is;
+}
+
 int segment_open_with(const uint8_t key[LOCK_KEY_SIZE], struct span segment, struct buffer *body)
 {
 	struct reader r;

@@ -115,7 +115,7 @@ static void start_snapshot(struct server *self, struct call *c)
 
 static void serve_households(struct server *self, struct call *c)
 {
-	indicators_answer_households(self->indicators, c->request->horizon->late, &c->reply);
+	indicators_answer_households(self->indicators, &c->reply);
 }
 
 static void serve_listings(struct server *self, struct call *c)

@@ -270,6 +270,7 @@ static void count_entries(struct server *self, Trac__StatusReply *s)
 		SET(s, own_disputes, watch_count(t, WATCH_DISPUTE, self->settings->member));
 		SET(s, limbo, watch_count(t, WATCH_LIMBO, ""));
 		SET(s, own_limbo, watch_count(t, WATCH_LIMBO, self->settings->member));
+		SET(s, awaiting_total, indicators_count_waiting(self->indicators, t));
 	}
 	txn_abort(t);
 	SET(s, entries, entries);

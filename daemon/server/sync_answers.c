@@ -48,6 +48,7 @@ static void sync_take(struct server *self, struct span segment, struct buffer *b
 	admission_decide_forwarded(self->admission);
 	const uint64_t admitted = registry_size(self->registry) - before;
 	SET(&body, foreign, taken.foreign);
+	SET(&body, for_others, taken.foreign && segment_is_for_others(self->replication, segment));
 	/* An earlier segment may have a listing of a member that was unknown until now. */
 	SET(&body, again, taken.again || registry_size(self->registry) > known);
 	SET(&body, entries, taken.entries + admitted);

@@ -7,7 +7,6 @@
 #include "proto/device/device.h"
 #include "proto/history/history.h"
 #include "proto/redaction/leaves.h"
-#include "proto/redaction/recipient.h"
 #include "proto/verdict/verdict.h"
 
 #define DAY_MS INT64_C(86400000)
@@ -183,16 +182,6 @@ static void count_delay(const struct counting *w, const struct cycle *c,
 	counting_tell(w, &d);
 }
 
-static void count_kept(const struct counting *w, const struct life_input *input)
-{
-	struct contribution d = counting_make(w, COUNT_COVERAGE, input);
-	d.device_type = 0;
-	agreement_key(NULL, d.agreement);
-	d.detail = recipient_stays(input->event) == STAYS_PRICE ? COVERAGE_KEPT_PRICE :
-		COVERAGE_KEPT;
-	counting_tell(w, &d);
-}
-
 unsigned life_weighed(const struct life *l)
 {
 	for (unsigned i = l->line_count; i-- > 0;) {
@@ -258,7 +247,7 @@ static struct contribution describe(const struct counting *w, const struct hand_
 	source_write(s, &d);
 	goal_write(b, &d);
 	unsigned bits = mode_bits(b) | where_bits(w, h, &d) | truth_bits(truth)
-			| (hand_over_is_fne(w->life, h, false) ? DIST_FNE : 0);
+			| (hand_over_is_fne(w->life, h) ? DIST_FNE : 0);
 	if (is_alarming(w, h, truth))
 		bits |= DIST_DATA_LEFT;
 	if (b->has_priority_district)
@@ -277,13 +266,15 @@ static struct contribution describe(const struct counting *w, const struct hand_
 	return d;
 }
 
-/* A cycle counts once for each of these kinds of hand-over. */
+/* At each workshop, a cycle counts once for each of these kinds of hand-over. No workshop knows
+ * their kinds at another one. */
 #define ONCE (DIST_FNE | DIST_SALE | DIST_OVER_CAP)
 
 /* What the hand-overs of a cycle have counted so far. */
 struct counted {
 	bool has_first, has_carbon;
 	unsigned kinds;          /* These are bits of ONCE, and DIST_DATA_LEFT. */
+	const char *author;      /* of the last hand-over */
 };
 
 static bool uses_device(const struct life *l, const struct hand_over *h)
@@ -345,6 +336,15 @@ void cycle_use_add(const struct life *l, unsigned cycle, struct cycle_use *total
 	}
 }
 
+/* A total subtracts each private hand-over of I03t, and adds those that are incomplete. */
+static bool is_incomplete(const struct life *l, const struct hand_over *h,
+			  const struct contribution *d)
+{
+	if (d->at->event->has_kept)
+		return d->counter == COUNT_DISTRIBUTED;
+	return uses_device(l, h) && hand_over_fne_gaps(hand_over_body(l, h), l->type);
+}
+
 static void count_hand_over(const struct counting *w, const struct hand_over *h,
 			    const struct source *s, const struct cycle_truth *truth,
 			    struct counted *so_far)
@@ -354,9 +354,10 @@ static void count_hand_over(const struct counting *w, const struct hand_over *h,
 	const bool is_to_user = b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER;
 	const bool has_carbon = earns_carbon(w->life, h, so_far);
 	struct contribution d = describe(w, h, s, truth);
-	/* A hand-over whose household another workshop keeps private may have counted. */
-	const unsigned kinds = (d.detail & ONCE)
-			       | (hand_over_is_fne(w->life, h, true) ? DIST_FNE : 0);
+	const unsigned kinds = d.detail & ONCE;
+	if (so_far->author && strcmp(so_far->author, d.at->author) != 0)
+		so_far->kinds &= ~(unsigned)ONCE;
+	so_far->author = d.at->author;
 	if (is_first(w->life, h, so_far)) {
 		if (!(d.detail & DIST_SOLIDARITY))
 			d.detail = has_carbon ? d.detail & ~DIST_SHORT_LOAN
@@ -375,9 +376,12 @@ static void count_hand_over(const struct counting *w, const struct hand_over *h,
 	if (!is_to_user || so_far->kinds & DIST_DATA_LEFT)
 		d.detail &= (uint16_t)~DIST_DATA_LEFT;
 	so_far->kinds |= d.detail & DIST_DATA_LEFT;
+	if (!(d.detail & DIST_FNE))
+		d.detail = (uint16_t)((d.detail & ~DIST_INCOMPLETE)
+				      | (is_incomplete(w->life, h, &d) ? DIST_INCOMPLETE : 0));
 	counting_tell(w, &d);
 	if (is_to_user && d.at->event->has_kept)
-		count_kept(w, d.at);
+		count_private(w, d.at);
 	note_counted(w->life, h, kinds, so_far);
 }
 
@@ -406,10 +410,21 @@ static void count_source(const struct counting *w, enum counter counter, int lin
 	counting_tell(w, &d);
 }
 
+/* Returns the cycle that another workshop has counted for the same donation, or NULL. */
+static const struct cycle *find_rival_cycle(const struct life *l, const struct cycle *c)
+{
+	const struct life_line *arrival = c->collected ? &l->line[c->collected_at] : NULL;
+	const struct life *rival = arrival && arrival->notes & NOTE_DISPUTED ? arrival->rival : NULL;
+	if (!rival || rival == l || !rival->cycle_count)
+		return NULL;
+	return &rival->cycle[rival->cycle_count - 1];
+}
+
 void count_cycle(struct counting *w, unsigned number)
 {
 	const struct cycle *c = &w->life->cycle[number];
 	const struct source s = source_of(w, number);
+	const struct cycle *rival = find_rival_cycle(w->life, c);
 	struct counted so_far = { 0 };
 	struct cycle_truth truth;
 	int made = -1;                 /* A declaration is judged as at the next hand-over. */
@@ -425,12 +440,12 @@ void count_cycle(struct counting *w, unsigned number)
 		judge(w, number, NULL, &truth);
 		made = (int)made_bits(&truth);
 	}
-	if (c->collected)
+	if (c->collected && !(rival && rival->collected))
 		count_source(w, COUNT_COLLECTED, c->collected_at,
 			     fate_of(c->fate) | acquired_bits(&s), &s);
-	if (c->counted_at >= 0)
+	if (c->counted_at >= 0 && !(rival && rival->counted_at >= 0))
 		count_source(w, COUNT_REFURBISHED, c->counted_at, (unsigned)made, &s);
-	else if (c->lapse)
+	else if (c->counted_at < 0 && c->lapse)
 		count_source(w, COUNT_LAPSED, c->lapsed_at, c->lapse, &s);
 	if (number + 1 == w->life->cycle_count && life_is_ready(w->life)
 	    && !life_is_abandoned(w->life))

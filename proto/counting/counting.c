@@ -170,6 +170,7 @@ static void count_life(struct counting *w, const struct life *l)
 	for (unsigned i = 0; i < l->cycle_count; i++)
 		count_cycle(w, i);
 	count_handovers(w);
+	count_changes(w);
 	count_movements(w);
 	count_lines(w, l->line, l->line_count);
 }

@@ -15,7 +15,7 @@
 
 /* The version of the counting rules. Raise it when the same events give other measures; each node
  * then counts all devices again. */
-#define FOLD_RULES 27
+#define FOLD_RULES 28
 /* The first version with the current rule for "erased". After older ones, trac reassess is due. */
 #define FOLD_RULES_EVIDENCE 27
 
@@ -71,13 +71,24 @@ enum counter {
 /* A flag in the detail of a cost: its amount includes tax. */
 enum { COST_WITH_TAX = 256, COST_ITEM_MASK = 255 };
 
+/* The private database has cells with the first three values. The others are in the order in which
+ * the backlog needs them. */
 enum coverage {
-	COVERAGE_KEPT,        /* a distribution whose household stays at the workshop */
-	COVERAGE_KEPT_PRICE,  /* the same, and its mode and price stay there too */
-	COVERAGE_MONTHLY,     /* number: such distributions in a monthly report */
-	COVERAGE_YEARLY,      /* the same in a yearly report */
-	COVERAGE_DESTINATION, /* number: those of a monthly report that went to destination */
+	COVERAGE_KEPT,       /* a distribution whose household stays at the workshop */
+	COVERAGE_KEPT_PRICE, /* the same, and its mode and price stay there too */
+	COVERAGE_MONTHLY,    /* number: such distributions in a report of 1.6.0 or earlier */
+	COVERAGE_YEARLY,     /* the same in the rows by type of device, type of donor and origin */
+	COVERAGE_CHANGED,    /* a later entry that may change a hand-over; amount: entry_rank() */
+	COVERAGE_SEEN,       /* a total covers the month; amount: the changes that it includes */
+	COVERAGE_CARRIED, /* number: hand-overs of earlier months whose total counts in this one */
+	/* number: hand-overs in a total, which counts in the month that is added to this value */
+	COVERAGE_TOTAL,
+	COVERAGE_DESTINATION = COVERAGE_TOTAL
+			       + 12, /* number: at most so many went to destination */
 };
+
+/* Returns a number that orders the entries of one member. */
+uint64_t entry_rank(unsigned epoch, uint64_t index);
 
 /* The fate of a collected cycle. */
 enum fate {
@@ -119,7 +130,8 @@ enum {
 	DIST_PRIORITY_KNOWN = 16384, /* an event says whether it is in a priority district */
 	DIST_TESTED = 32768,         /* the rules confirm that all its functions work */
 	/* All 16 bits are in use. Places matter only in COUNT_DISTRIBUTED with DIST_SOLIDARITY, so
-	 * one of their bits has another meaning elsewhere. */
+	 * one of their bits has another meaning elsewhere. Tests matter only with DIST_FNE. */
+	DIST_INCOMPLETE = DIST_TESTED, /* without DIST_FNE: an unstated detail decides I03 */
 	DIST_SHORT_LOAN = DIST_COLLECTED_HERE,   /* without DIST_SOLIDARITY: it earns no CO2e */
 	DIST_EARNS_CARBON = DIST_COLLECTED_HERE, /* in COUNT_FURTHER: it follows short loans only */
 };
@@ -220,7 +232,7 @@ enum measure {
 	MEASURE_HANDOVERS, MEASURE_AFTER_SALES,
 	MEASURE_STOCK, MEASURE_STOCK_MEDIAN, MEASURE_STOCK_BASE,
 	MEASURE_WORKSHOPS, MEASURE_WORKSHOPS_REPORTING,
-	MEASURE_KEPT,                               /* distributions that need a report */
+	MEASURE_KEPT,                               /* not 0 if a month needs the backlog */
 	MEASURE_ARRIVED, MEASURE_DEPARTED,
 	MEASURE_COUNT
 };
@@ -241,13 +253,13 @@ int64_t carbon_factor(unsigned device_type, unsigned month, const char **source)
 void measure_cell(const struct contribution *cell, int64_t carbon, uint64_t measure[MEASURE_COUNT]);
 
 /*
- * --- monthly reports ---
+ * --- totals ---
  *
  * A log does not state who received a device. Its workshop counts the device with and without the
- * household, and reports the sum of the differences (HandOvers in event.proto). A monthly report
- * has a row for each département, destination and public. A yearly report has rows for the type of
- * device, the type of donor and the origin, one at a time, because a combination could identify a
- * device. Its unnamed row subtracts what those rows add, so that the totals stay exact.
+ * household, and reports the sum of the differences (HandOvers in event.proto). A total has a row
+ * for each département and destination. The breakdown of a year has rows for the type of device,
+ * the type of donor and the origin, one at a time, because a combination could identify a device.
+ * Its unnamed row subtracts what those rows add, so that the totals stay exact.
  */
 
 /* The columns of a row. Logs contain them, so a new one must be added at the end. */
@@ -258,10 +270,13 @@ extern const enum measure stated_measure[STATED_COUNT];
 /* The column that subtracts the hand-overs that the report covers. */
 #define STATED_KEPT 30
 
+/* The most months and départements that a total covers. */
+#define COVERED_MAX 64
+
 /* The dimensions are compared as bytes, so zero a row before filling it. */
 struct stated_row {
 	char department[4], destination[4], origin[4], prescriber[PARTY_MAX + 1];
-	uint8_t public, device_type, donor_type;
+	uint8_t device_type, donor_type;
 	int64_t number[STATED_COUNT];
 };
 
@@ -269,15 +284,19 @@ struct stated {
 	bool whole_year;
 	unsigned count, room;
 	struct stated_row *row; /* owned */
-	bool failed;            /* no memory */
 };
 
 void stated_clear(struct stated *s);
 /* Adds a contribution with its household (sign 1) or without it (sign -1), or a cell that
  * stated_convert() has made. */
 void stated_add(struct stated *s, const struct contribution *c, int sign);
-/* Returns the number of hand-overs that the report covers. */
-uint64_t stated_hand_overs(const struct stated *s);
+/* Adds the rows of another sum. */
+void stated_merge(struct stated *s, const struct stated *other);
+/* Returns the number of hand-overs in the rows of a département, or in all rows for NULL. */
+uint64_t stated_hand_overs(const struct stated *s, const char *department);
+/* Adds the breakdown of a year. Its rows with fewer hand-overs than `least` stay in the unnamed
+ * row, which gets at least that many too. */
+void stated_add_breakdown(struct stated *s, const struct stated *breakdown, uint64_t least);
 /* Appends the event of the report. `to` supplies all fields except the rows. */
 void stated_write(struct stated *s, const Trac__HandOvers *to, struct buffer *out);
 /* Converts a contribution to cells of COUNT_STATED, with the sign of stated_add(). */

@@ -39,6 +39,10 @@ bool counting_is_here(const struct counting *w, const struct life_input *input);
 
 void count_cycle(struct counting *w, unsigned number);
 void count_handovers(const struct counting *w);
+/* Counts a hand-over whose details are private. */
+void count_private(const struct counting *w, const struct life_input *hand_over);
+/* Counts the entries that may have changed the hand-overs of the device. */
+void count_changes(const struct counting *w);
 void count_movements(const struct counting *w);
 /* Counts what another workshop has stated. */
 void count_stated(const struct counting *w, const struct life_input *input);

@@ -47,14 +47,11 @@ static void measure_carbon(const struct contribution *c, int64_t grams, uint64_t
 	m[MEASURE_CARBON_KNOWN] += c->number;
 }
 
-/* Why a device does not count in I03, though a household in need got it, or nobody said who did. */
+/* Why a device does not count in I03, although a household in need got it. */
 static void measure_left_out(const struct contribution *c, uint64_t *m)
 {
-	const bool unsaid = !c->public || c->public == TRAC__PUBLIC__PUBLIC_NOT_KNOWN;
-	if (c->detail & DIST_FNE || (!unsaid && !is_fne_public(c->public)))
-		return;
-	m[unsaid ? MEASURE_OUT_PUBLIC : !is_fne_type(c->device_type) ? MEASURE_OUT_TYPE :
-	  MEASURE_OUT_MADE] += c->number;
+	if (!(c->detail & (DIST_FNE | DIST_INCOMPLETE)) && is_fne_public(c->public))
+		m[is_fne_type(c->device_type) ? MEASURE_OUT_MADE : MEASURE_OUT_TYPE] += c->number;
 }
 
 struct measure_row {
@@ -88,6 +85,8 @@ static void measure_hand_over(const struct contribution *c, uint64_t *m)
 	measure_rows(c, row, sizeof row / sizeof *row, m);
 	if ((c->detail & DIST_FNE) && is_in_programme(c))
 		m[MEASURE_FNE_PROGRAMME] += c->number;
+	if ((c->detail & (DIST_FNE | DIST_INCOMPLETE)) == DIST_INCOMPLETE)
+		m[MEASURE_OUT_PUBLIC] += c->number;
 	if (c->detail & DIST_SALE)
 		m[MEASURE_PRICE] += c->amount;
 }
@@ -157,6 +156,24 @@ static void measure_satisfaction(const struct contribution *c, uint64_t *m)
 		m[MEASURE_ANSWERS_GOOD] += c->number;
 }
 
+/* These add up to 0 if a total of the month itself covers exactly its hand-overs. Each kind of
+ * difference has bits of its own, so that two of them never cancel each other. */
+static uint64_t weigh_coverage(const struct contribution *c)
+{
+	enum { CHANGES_SHIFT = 20, POOLED_SHIFT = 40 };
+	if (c->detail < COVERAGE_MONTHLY)
+		return c->number;
+	if (c->detail == COVERAGE_MONTHLY || c->detail == COVERAGE_TOTAL + c->month % 12)
+		return -c->number;
+	if (c->detail == COVERAGE_CHANGED)
+		return c->number << CHANGES_SHIFT;
+	if (c->detail == COVERAGE_SEEN)
+		return -(c->amount << CHANGES_SHIFT);
+	return c->detail >= COVERAGE_CARRIED && c->detail < COVERAGE_DESTINATION
+		       ? c->number << POOLED_SHIFT
+		       : 0;
+}
+
 void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASURE_COUNT])
 {
 	switch ((enum counter)c->counter) {
@@ -221,8 +238,7 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 			m[stated_measure[c->detail]] += c->number;
 		return;
 	case COUNT_COVERAGE:
-		m[MEASURE_KEPT] += c->detail < COVERAGE_MONTHLY ? c->number : 0;
-		m[MEASURE_KEPT] -= c->detail == COVERAGE_MONTHLY ? c->number : 0;
+		m[MEASURE_KEPT] += weigh_coverage(c);
 		return;
 	case COUNT_DELAY:      /* not a sum */
 		return;

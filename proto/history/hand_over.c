@@ -24,9 +24,10 @@ void hand_overs_add(struct life *l, unsigned line, uint32_t passage, int declare
 	};
 }
 
-static enum hand_over_status status_after(const Trac__Returned *b)
+enum hand_over_status hand_over_status_after(const Trac__Returned *b)
 {
-	if (b->reason == TRAC__RETURN_REASON__DELIVERY_ERROR)
+	if (b->reason == TRAC__RETURN_REASON__DELIVERY_ERROR
+	    || b->reason == TRAC__RETURN_REASON__REFUNDED)
 		return HAND_OVER_ERROR;
 	if (b->reason != TRAC__RETURN_REASON__REPLACED)
 		return HAND_OVER_VALID;
@@ -46,7 +47,7 @@ static bool shares_status(const struct life *l, const struct hand_over *h)
 void hand_overs_note_return(struct life *l, unsigned line, bool has_user)
 {
 	const struct life_input *at = l->line[line].input;
-	const enum hand_over_status status = status_after(at->event->returned);
+	const enum hand_over_status status = hand_over_status_after(at->event->returned);
 	for (unsigned i = l->hand_over_count; i-- > 0 && !l->hand_over[i].returned;)
 		l->hand_over[i].returned = at;
 	if (!has_user || !l->hand_over_count || status == HAND_OVER_VALID)
@@ -87,15 +88,11 @@ static bool is_fne_mode(Trac__Mode m)
 	       || m == TRAC__MODE__LOAN || m == TRAC__MODE__RENTAL;
 }
 
-bool hand_over_is_fne(const struct life *l, const struct hand_over *h, bool if_unknown)
+bool hand_over_is_fne(const struct life *l, const struct hand_over *h)
 {
 	const Trac__MadeAvailable *b = hand_over_body(l, h);
-	if (b->recipient_type != TRAC__RECIPIENT_TYPE__FINAL_USER || h->declared_at < 0
-	    || !is_fne_type(l->type) || (b->has_mode && !is_fne_mode(b->mode)))
-		return false;
-	if (l->line[h->line].input->event->has_kept)
-		return if_unknown;
-	return b->has_mode && is_fne_public(b->public_);
+	return b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER && h->declared_at >= 0
+	       && is_fne_type(l->type) && is_fne_mode(b->mode) && is_fne_public(b->public_);
 }
 
 unsigned hand_over_fne_gaps(const Trac__MadeAvailable *b, Trac__DeviceType type)

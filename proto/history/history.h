@@ -95,7 +95,7 @@ struct cycle {
 
 enum hand_over_status {
 	HAND_OVER_VALID,
-	HAND_OVER_ERROR,      /* cancelled by a delivery error */
+	HAND_OVER_ERROR,      /* cancelled by a delivery error or a refund */
 	HAND_OVER_EXCHANGED,  /* still counted, for the device that replaced this one */
 	HAND_OVER_SUPERSEDED, /* The hand-over of a replacement counts instead. */
 };
@@ -431,9 +431,11 @@ const struct hand_over *hand_over_next(const struct life *l, unsigned cycle,
 /* Returns the first line that proves the reuse of the device in that cycle, or -1: a declaration as
  * refurbished that still holds, or a hand-over that is not to an intermediary. */
 int cycle_reused_at(const struct life *l, unsigned cycle);
-/* Returns true if the hand-over meets the conditions of the FNE count (I03). If its details are
- * private to another workshop, the result is `if_unknown`. */
-bool hand_over_is_fne(const struct life *l, const struct hand_over *h, bool if_unknown);
+/* Returns true if the hand-over meets the conditions of the FNE count (I03). It is false if its
+ * details are private. */
+bool hand_over_is_fne(const struct life *l, const struct hand_over *h);
+/* Returns the status that a return gives to the hand-over before it. */
+enum hand_over_status hand_over_status_after(const Trac__Returned *b);
 bool is_fne_public(Trac__Public p);
 bool is_fne_type(Trac__DeviceType t);
 /* The details that I03 needs, and that a record may leave unstated. These bits are in Held. */

@@ -1,4 +1,4 @@
-/* Compares the hand-overs in the logs with those that monthly reports cover. */
+/* Compares the hand-overs in the logs with those that totals cover. */
 #include "proto/indicators/indicators.h"
 
 #include <stdio.h>
@@ -7,6 +7,7 @@
 
 #include "proto/base/array.h"
 #include "proto/calendar/commune.h"
+#include "proto/counting/totals_plan.h"
 #include "proto/event/event.h"
 #include "proto/indicators/internal.h"
 
@@ -58,7 +59,7 @@ static uint64_t hash_item(const struct backlog_item *key)
 }
 
 /* Indexes the items that were added since the last call, and returns the one with that key. */
-static struct backlog_counts *find(struct backlog *b, const struct backlog_item *key)
+static struct backlog_item *find(struct backlog *b, const struct backlog_item *key)
 {
 	if (!b->item)
 		return NULL;
@@ -71,34 +72,29 @@ static struct backlog_counts *find(struct backlog *b, const struct backlog_item 
 		    && !strcmp(at->department, key->department)
 		    && !strcmp(at->destination, key->destination)
 		    && at->counts.is_silent == key->counts.is_silent)
-			return &at->counts;
+			return at;
 	}
 	return NULL;
 }
 
-/* NULL: no memory. */
-static struct backlog_counts *find_or_add(struct backlog *b, const struct backlog_item *key)
+static struct backlog_item *find_or_add(struct backlog *b, const struct backlog_item *key)
 {
-	struct backlog_counts *found = find(b, key);
+	struct backlog_item *found = find(b, key);
 	if (found)
 		return found;
-	if (!ARRAY_MORE(b->item, b->count, b->room)) {
-		b->failed = true;
-		return NULL;
-	}
+	(void)ARRAY_MORE(b->item, b->count, b->room);
 	b->item[b->count] = *key;
-	return &b->item[b->count++].counts;
+	return &b->item[b->count++];
 }
 
 static void add_destination(struct backlog *b, struct backlog_item key,
 			    const struct contribution *cell)
 {
-	const struct backlog_counts *month = find(b, &key);
-	const uint64_t withdrawn = month ? least(month->withdrawn, cell->number) : 0;
+	const struct backlog_item *month = find(b, &key);
+	const uint64_t withdrawn = month ? least(month->counts.withdrawn, cell->number) : 0;
 	memcpy(key.destination, cell->destination, sizeof key.destination);
-	struct backlog_counts *to = withdrawn ? find_or_add(b, &key) : NULL;
-	if (to)
-		to->withdrawn += withdrawn;
+	if (withdrawn)
+		find_or_add(b, &key)->counts.withdrawn += withdrawn;
 }
 
 static struct backlog_item key_of_cell(const struct contribution *cell)
@@ -109,12 +105,26 @@ static struct backlog_item key_of_cell(const struct contribution *cell)
 	return key;
 }
 
-void backlog_mark_unfinished(struct backlog *b, const struct contribution *cell)
+static void add_to_month(struct backlog_item *to, const struct contribution *cell)
 {
-	const struct backlog_item key = key_of_cell(cell);
-	struct backlog_counts *month = find_or_add(b, &key);
-	if (month)
-		month->is_unfinished = true;
+	if (cell->detail < COVERAGE_MONTHLY) {
+		to->counts.kept += cell->number;
+		to->counts.hides_prices |= cell->detail == COVERAGE_KEPT_PRICE;
+	} else if (cell->detail == COVERAGE_MONTHLY) {
+		to->covered += cell->number;
+	} else if (cell->detail == COVERAGE_YEARLY) {
+		to->counts.yearly += cell->number;
+	} else if (cell->detail == COVERAGE_CHANGED) {
+		to->changes += cell->number;
+	} else if (cell->detail == COVERAGE_SEEN) {
+		to->seen += cell->amount;
+	} else if (cell->detail == COVERAGE_CARRIED) {
+		to->carried += cell->number;
+	} else {
+		to->covered += cell->number;
+		to->counts.summed += cell->number;
+		to->total_month = (uint16_t)(to->month / 12 * 12 + cell->detail - COVERAGE_TOTAL);
+	}
 }
 
 void backlog_add_cell(struct backlog *b, const struct contribution *cell)
@@ -124,20 +134,13 @@ void backlog_add_cell(struct backlog *b, const struct contribution *cell)
 		add_destination(b, key, cell);
 		return;
 	}
-	struct backlog_counts *to = find_or_add(b, &key);
-	if (!to)
-		return;
-	if (cell->detail == COVERAGE_YEARLY) {
-		to->yearly += cell->number;
-	} else if (cell->detail == COVERAGE_MONTHLY) {
-		const uint64_t covered = least(to->unattributed, cell->number);
-		to->unattributed -= covered;
-		to->withdrawn += cell->number - covered;
-	} else {
-		to->kept += cell->number;
-		to->unattributed += cell->number;
-		to->hides_prices |= cell->detail == COVERAGE_KEPT_PRICE;
-	}
+	struct backlog_item *to = find_or_add(b, &key);
+	struct backlog_counts *c = &to->counts;
+	add_to_month(to, cell);
+	/* Only a total states the changes that it includes. */
+	c->withdrawn = coverage_withdrawn(c->kept, to->covered,
+					  to->total_month ? to->changes : to->seen, to->seen);
+	c->unattributed = c->kept + c->withdrawn - to->covered;
 }
 
 bool workshop_is_silent(int64_t last_ms, int64_t now_ms)
@@ -162,9 +165,7 @@ void backlog_add_fork(struct backlog *b, const char *structure, const char *depa
 	struct backlog_item key = { PUBLIC_FIRST_MONTH, .counts.is_silent = true };
 	snprintf(key.department, sizeof key.department, "%s", department);
 	snprintf(key.structure, sizeof key.structure, "%s", structure);
-	struct backlog_counts *counts = find_or_add(b, &key);
-	if (counts)
-		counts->is_forked = true;
+	find_or_add(b, &key)->counts.is_forked = true;
 }
 
 static bool is_open(const struct backlog_counts *c)
@@ -176,8 +177,9 @@ void backlog_drop_reported(struct backlog *b)
 {
 	unsigned count = 0;
 	for (unsigned i = 0; i < b->count; i++) {
-		if (is_open(&b->item[i].counts) || b->item[i].counts.is_unfinished)
-			b->item[count++] = b->item[i];
+		const struct backlog_item *at = &b->item[i];
+		if (is_open(&at->counts) || at->carried || at->total_month > at->month)
+			b->item[count++] = *at;
 	}
 	b->count = count;
 	hashtable_clear(&b->index);
@@ -204,38 +206,53 @@ static void counts_add(struct backlog_counts *to, const struct backlog_counts *c
 {
 	to->kept += c->kept;
 	to->yearly += c->yearly;
+	to->summed += c->summed;
 	to->unattributed += c->unattributed;
 	to->withdrawn += c->withdrawn;
 	to->hides_prices |= c->hides_prices;
 	to->is_silent |= c->is_silent;
 	to->is_forked |= c->is_forked;
-	to->is_unfinished |= c->is_unfinished;
 }
 
+/* The total of several months counts in the last of them. A selection without that month lacks all
+ * their hand-overs, and one with it has too many unless it has those months too. */
 struct backlog_counts backlog_select(const struct backlog *b, const struct backlog_scope *scope)
 {
 	struct backlog_counts all = { 0 }, at_destination = { 0 };
+	uint64_t carried = 0, pooled = 0;
 	for (unsigned i = 0; i < b->count; i++) {
 		const struct backlog_item *at = &b->item[i];
-		if (is_selected(at, scope))
-			counts_add(*at->destination ? &at_destination : &all, &at->counts);
+		if (!is_selected(at, scope))
+			continue;
+		struct backlog_counts counts = at->counts;
+		carried += at->carried;
+		if (scope->to && at->total_month > scope->to) {
+			counts.unattributed = counts.kept;
+			counts.withdrawn = 0;
+		} else if (at->total_month > at->month) {
+			pooled += at->covered;
+		}
+		counts_add(*at->destination ? &at_destination : &all, &counts);
 	}
 	const char *place = scope->destination;
 	if (place && *place && strcmp(place, AREA_COUNTRY) != 0 && !b->lacks_destinations)
 		all.withdrawn = least(all.withdrawn, at_destination.withdrawn);
+	all.withdrawn += carried - least(carried, pooled);
 	return all;
 }
 
 int64_t backlog_due_ms(const struct backlog *b, const struct backlog_scope *scope, int64_t now_ms)
 {
-	const unsigned last_due = report_last_due_month(now_ms);
 	unsigned last = 0;
 	for (const struct backlog_item *at = b->item; at && at < b->item + b->count; at++) {
-		if ((!at->counts.unattributed && !at->counts.withdrawn) || !is_selected(at, scope))
+		if ((!at->counts.unattributed && !at->counts.withdrawn) || *at->destination
+		    || !is_selected(at, scope))
 			continue;
-		if (at->month <= last_due)
+		const bool goes_alone = !at->covered && at->counts.kept >= TOTAL_HAND_OVERS_MIN;
+		const unsigned month = goes_alone ? at->month : at->month / 12 * 12 + 11u;
+		if (month <= report_last_due_month(now_ms))
 			return 0;
-		last = at->month > last ? at->month : last;
+		last = month > last ? month : last;
 	}
 	return last ? report_due_ms(last) : 0;
 }
@@ -253,9 +270,7 @@ static void summarize(const struct backlog *b, unsigned last, struct backlog *ou
 		memcpy(key.destination, at->destination, sizeof key.destination);
 		if (at->counts.is_silent && !at->counts.is_forked)
 			memcpy(key.department, at->department, sizeof key.department);
-		struct backlog_counts *to = find_or_add(out, &key);
-		if (to)
-			counts_add(to, &at->counts);
+		counts_add(&find_or_add(out, &key)->counts, &at->counts);
 	}
 }
 

@@ -109,6 +109,8 @@ struct group_backlog breakdown_select(const struct breakdown *how, const struct 
 	out.is_unresolved = yearly_dimensions(how) && !is_in_yearly_reports(how);
 	if (yearly_dimensions(how) && c->kept > c->yearly + c->unattributed)
 		c->unattributed = c->kept - c->yearly;
+	if (has_dimension(how, TRAC__GROUP_BY__BY_PUBLIC) && c->summed > c->unattributed)
+		c->unattributed = c->summed;
 	return out;
 }
 
@@ -131,13 +133,18 @@ static bool needs_reports(const struct figure *g, const struct group_backlog *gr
 	       && figure_source(g) & (1u << COUNT_DISTRIBUTED | 1u << COUNT_DELAY);
 }
 
+/* Without its total, each private hand-over counts in these measures. */
+static bool is_of_unstated(enum measure m)
+{
+	return m == MEASURE_OUT_PUBLIC || m == MEASURE_PRIORITY_UNKNOWN;
+}
+
 bool figure_reveals_households(const struct figure *g, bool by_party)
 {
 	const struct group_backlog group = { .by_recipient = by_party,
 					     .counts.hides_prices = true };
 	const enum measure m = g->numerator;
-	return needs_reports(g, &group) || m == MEASURE_OUT_PUBLIC || m == MEASURE_PRIORITY_UNKNOWN
-	       || m == MEASURE_PLACE_UNKNOWN;
+	return needs_reports(g, &group) || is_of_unstated(m) || m == MEASURE_PLACE_UNKNOWN;
 }
 
 bool figure_lacks_situations(const struct figure *g, const uint64_t measure[MEASURE_COUNT])
@@ -176,6 +183,10 @@ struct qualified figure_qualify(const struct figure *g, const uint64_t measure[M
 						     || is_partly_recorded(g, measure, group)),
 				   .is_unbounded = is_ratio };
 	d.is_partial |= open->is_forked;
+	if (is_of_unstated(g->numerator)) {
+		d.unattributed = open->unattributed;
+		d.withdrawn = open->unattributed + open->withdrawn;
+	}
 	if (!needs_reports(g, group))
 		return figure_status_of(numerator, &d);
 	/* No report has delays, or numbers for each prescriber. */
@@ -183,8 +194,7 @@ struct qualified figure_qualify(const struct figure *g, const uint64_t measure[M
 		group->is_unresolved || group->by_party || g->unit == UNIT_DAYS
 		|| (g->numerator == MEASURE_PRESCRIBERS && group->by_recipient);
 	d.unattributed = is_never_reported ? open->kept : open->unattributed;
-	d.withdrawn = open->withdrawn;
-	d.is_partial |= open->is_unfinished && !is_ratio && g->unit != UNIT_DAYS;
+	d.withdrawn = d.withdrawn ? d.withdrawn : open->withdrawn;
 	/* A withdrawn hand-over takes at most 1 from a count, but any amount from a weight. */
 	d.is_unbounded |= group->is_unresolved || (d.withdrawn && g->unit == UNIT_KG);
 	return figure_status_of(numerator, &d);

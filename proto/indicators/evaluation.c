@@ -115,8 +115,7 @@ bool evaluation_row(const struct evaluation *e, const struct figure *g, unsigned
 	out->numerator = measure[g->numerator];
 	out->denominator = g->target ? g->target : measure[g->denominator];
 	out->value = figure_qualify(g, measure, &e->of_group[group]);
-	const bool may_grow = out->value.unattributed || figure_lacks_situations(g, measure)
-			      || (e->of_group[group].counts.is_unfinished && stated_only(g));
+	const bool may_grow = out->value.unattributed || figure_lacks_situations(g, measure);
 	const bool is_awaited = !e->query->omits_awaited && may_grow
 				&& measure[MEASURE_DISTRIBUTED];
 	return e->query->by_count == 0

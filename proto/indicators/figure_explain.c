@@ -26,7 +26,8 @@ bool figure_counts(const struct figure *g, const struct contribution *c, int64_t
 		return true;
 	}
 	/* of a stated sum only what no device tells, and only once */
-	if (c->counter == COUNT_STATED && (!c->public || c->detail < STATED_SEEN))
+	const bool is_breakdown = !c->public && (c->device_type || c->donor_type || *c->origin);
+	if (c->counter == COUNT_STATED && (is_breakdown || c->detail < STATED_SEEN))
 		return false;
 	measure_cell(c, carbon_factor(c->device_type, c->month, NULL), measure);
 	*value = measure[g->numerator];

@@ -82,13 +82,15 @@ const struct figure figures[] = {
 	{ "I03xt", "Left out of I03: other devices", "Hors I03 : autres appareils", UNIT_COUNT,
 	  MEASURE_OUT_TYPE, 0, 0, EVERYWHERE,
 	  "Devices that a low-income household received and that are not computers, tablets or "
-	  "smartphones, or have no recorded type.",
+	  "smartphones.",
 	  "Appareils reçus par un ménage modeste qui ne sont ni des ordinateurs, ni des tablettes, "
-	  "ni des smartphones, ou dont le type n'est pas enregistré." },
-	{ "I03xp", "Left out of I03: not said to whom", "Hors I03 : public non précisé", UNIT_COUNT,
+	  "ni des smartphones." },
+	{ "I03xp", "Left out of I03: incomplete", "Hors I03 : remises incomplètes", UNIT_COUNT,
 	  MEASURE_OUT_PUBLIC, 0, 0, EVERYWHERE,
-	  "Devices of I03t for which the type of recipient is not recorded.",
-	  "Appareils d'I03t dont le public n'est pas enregistré." },
+	  "Hand-overs that may count in I03, but lack the recipient's situation, the type of "
+	  "device or the kind of hand-over.",
+	  "Remises qui pourraient compter dans I03, mais sans la situation du bénéficiaire, le type "
+	  "d'appareil ou le mode de remise." },
 	{ "I03t", "Made available in all", "Remis au total", UNIT_COUNT,
 	  MEASURE_DISTRIBUTED, 0, 0, EVERYWHERE,
 	  "Devices handed over to a final user of any kind, excluding those given to public bodies "

@@ -55,7 +55,7 @@ struct figure {
 extern const struct figure figures[]; /* ends with a NULL id */
 /* Accepts "I03" or "i03". Returns NULL if there is no such indicator. */
 const struct figure *figure_find(const char *id);
-/* Returns true if the indicator needs the households, which only monthly reports bring to a hub. */
+/* Returns true if the indicator needs the households, which only totals bring to a hub. */
 bool stated_only(const struct figure *g);
 /* Returns true if the indicator can reveal a detail of a household that is not in the log, such as
  * its situation or a price. `by_party`: it is broken down by party. */
@@ -91,7 +91,7 @@ struct figures_query {
 	char area[AREA_SIZE]; /* of the workshops */
 	char origin[4], destination[4];
 	char structure[MEMBER_NAME_MAX + 1];
-	const char *stated_by; /* the only member whose monthly reports count */
+	const char *stated_by; /* the only member whose totals count */
 	/* Events have the name of an agreement as typed or as a code, so it has two keys. Both are
 	 * "" to select what has no agreement. */
 	bool has_agreement;
@@ -113,7 +113,7 @@ struct indicator_query {
 /* Refuses an indicator that lacks a dimension of the question. */
 int indicator_query_check(const struct indicator_query *q, const struct figure *g, struct fault *f);
 
-/* --- the backlog: hand-overs that await a monthly report, and silent workshops --- */
+/* --- the backlog: hand-overs that await a total, and silent workshops --- */
 
 /* The first month that public numbers cover. */
 #define PUBLIC_FIRST_MONTH (2000 * 12)
@@ -121,7 +121,7 @@ int indicator_query_check(const struct indicator_query *q, const struct figure *
 /* A workshop is silent when no person has recorded an event there for this long. */
 #define BACKLOG_SILENT_MS (INT64_C(31) * 24 * 3600 * 1000)
 
-/* A month is reported on this day of the next one, in UTC, so that the report includes the devices
+/* Totals are sent on this day of each month, in UTC, so that they include the devices
  * that were recorded late. Months are year * 12 + month - 1. */
 #define REPORT_DAY 3
 unsigned report_month_at(int64_t time_ms);
@@ -130,13 +130,13 @@ int64_t report_due_ms(unsigned month);
 
 struct backlog_counts {
 	uint64_t kept;         /* hand-overs whose details are not in a log */
-	uint64_t yearly;       /* those of them that a yearly report covers */
-	uint64_t unattributed; /* those of them that no monthly report covers */
-	uint64_t withdrawn;    /* in a report, but returned or corrected since */
+	uint64_t yearly;       /* those of them that the breakdown of a year covers */
+	uint64_t summed;       /* those of them in a total, which has no rows by public */
+	uint64_t unattributed; /* those of them that no total covers as they are now */
+	uint64_t withdrawn;    /* in a total, but undone or changed since, or of other months */
 	bool hides_prices;     /* the mode and the price are not in the log either */
 	bool is_silent;        /* Events may be missing, because of silence or of a fork. */
 	bool is_forked;        /* Events are omitted, because they are in doubt after a fork. */
-	bool is_unfinished;    /* The month is reported, but is not over. */
 };
 
 /* One month of a workshop. A silent item applies to all later months too. An item with a
@@ -145,6 +145,10 @@ struct backlog_item {
 	uint16_t month;
 	char department[4], destination[4], structure[MEMBER_NAME_MAX + 1];
 	struct backlog_counts counts;
+	uint64_t covered;       /* the hand-overs that its total or report had */
+	uint64_t changes, seen; /* COVERAGE_CHANGED now, and at the time of the total */
+	uint64_t carried;       /* COVERAGE_CARRIED */
+	uint16_t total_month;   /* in which its total counts; 0 without a total */
 };
 
 /* All zeros is an empty backlog. */
@@ -159,8 +163,6 @@ struct backlog {
 void backlog_clear(struct backlog *b);
 /* Adds a cell of COUNT_COVERAGE. Cells must come in the order of month, département and detail. */
 void backlog_add_cell(struct backlog *b, const struct contribution *cell);
-/* Marks the month of such a cell as unfinished. */
-void backlog_mark_unfinished(struct backlog *b, const struct contribution *cell);
 /* last_ms is the time of the workshop's last event by a person, or 0 if there is none. */
 bool workshop_is_silent(int64_t last_ms, int64_t now_ms);
 /* Adds a silent workshop. reported_ms is the time of its log's last entry, such as a report. */
@@ -178,8 +180,8 @@ struct backlog_scope {
 };
 struct backlog_counts backlog_select(const struct backlog *b, const struct backlog_scope *scope);
 
-/* Returns when the reports that a selection lacks are due. Returns 0 if it lacks none, or if one is
- * overdue, because nobody knows when that one will arrive. */
+/* Returns the earliest day on which the totals that a selection lacks can all be sent. Returns 0 if
+ * it lacks none, or if that day has passed. */
 int64_t backlog_due_ms(const struct backlog *b, const struct backlog_scope *scope, int64_t now_ms);
 
 /* Writes a summary of the months from 2000 to `last`, without the names of workshops. */
@@ -211,30 +213,20 @@ struct figure_doubts {
 
 struct qualified figure_status_of(uint64_t counted, const struct figure_doubts *d);
 
-/* How the public pages and publications count a number. */
-enum public_basis {
-	BASIS_WORKSHOP,   /* counted where the workshop is */
-	BASIS_RECIPIENT,  /* counted where the device went */
-	BASIS_HOUSEHOLDS, /* the same, but published once and subject to secrecy */
-};
-
 struct public_number {
-	enum public_basis basis;
+	/* The low-income counts are by the recipient's place, and all others by the workshop's. */
+	bool is_of_households;
 	unsigned from, to; /* months, included */
 	const char *place; /* "FR", "R76", "31"; "": unknown */
 	uint64_t counted;
-	uint64_t withdrawn; /* hand-overs that it included, and that no longer count */
-	bool is_partial;    /* it is known to omit something */
-	bool is_secret;     /* it omits a month or quarter that is secret */
-	bool has_unplaced;  /* its workshops reported hand-overs without a département */
+	bool is_partial; /* it is known to omit something */
+	bool is_secret;  /* it is published, but omits what could identify a household */
 };
 
 /* Returns true if files have "secret" in place of a sum. A sum with a published part is a lower
- * bound instead, which anybody could add up. */
+ * bound instead. */
 bool public_number_is_withheld(const struct public_number *n);
-/* published: the last month for which households are published. */
-struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b,
-				       unsigned published);
+struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b);
 
 /* --- sums --- */
 

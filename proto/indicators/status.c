@@ -1,8 +1,6 @@
 /* Decides the status of indicators. */
 #include "proto/indicators/indicators.h"
 
-#include <string.h>
-
 const char *figure_status_name(enum figure_status status)
 {
 	static const char *const name[] = { "exact", "at_least", "unknown", "secret" };
@@ -38,28 +36,18 @@ bool public_number_is_withheld(const struct public_number *n)
 	return n->is_secret && !n->counted;
 }
 
-struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b,
-				       unsigned published)
+struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b)
 {
-	const bool is_country = !strcmp(n->place, AREA_COUNTRY);
-	const bool is_department = *n->place && *n->place != 'R' && !is_country;
 	/* Silence is selected alike by the place of the workshop and by the destination. */
 	const struct backlog_scope scope = { n->from, n->to, .destination = n->place };
 	const struct backlog_counts open = backlog_select(b, &scope);
 	struct figure_doubts d = { .is_partial = n->is_partial || open.is_silent,
 				   .is_secret = n->is_secret };
-	d.is_partial |= n->has_unplaced && n->basis != BASIS_WORKSHOP && *n->place && !is_country;
-	if (n->basis == BASIS_RECIPIENT) {
-		/* France and the unknown place include the unattributed hand-overs. */
-		d.unattributed = *n->place && !is_country ? open.unattributed : 0;
+	if (n->is_of_households) {
+		/* The count is fixed and rounded. Any withdrawn hand-over may have been part of it. */
 		d.withdrawn = open.withdrawn;
-	} else if (n->basis == BASIS_HOUSEHOLDS) {
-		/* The count is frozen. Any withdrawn hand-over may have been part of it. */
-		d.withdrawn = open.withdrawn + n->withdrawn;
 		d.unattributed = open.unattributed;
-		d.is_partial |= n->to > published
-				|| (is_department && (n->from % 3 != 0 || n->to % 3 != 2));
-		d.is_secret |= is_department && n->from == n->to;
+		d.is_partial = true;
 	}
 	return figure_status_of(n->counted, &d);
 }

@@ -1,6 +1,4 @@
-/* Households by region and month, and by département and quarter: what is secret of them. */
-#include "proto/publication/publication.h"
-
+/* The tables from which the public counts of low-income households are derived. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,10 +7,9 @@
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/input/value.h"
+#include "proto/publication/publication.h"
 
 #define TITLE "tracd households v1\n"
-/* Regions, or the départements of one; more are those of a foreign log, and stand with the last. */
-#define CELLS_MAX 64
 
 void households_clear(struct households *h)
 {
@@ -30,16 +27,6 @@ void households_add(struct households *h, const struct household_row *row)
 		h->failed = true;
 }
 
-void households_omit_unattributed(struct households *now, const struct backlog *b)
-{
-	for (unsigned i = 0; i < now->count; i++) {
-		struct household_row *r = &now->row[i];
-		const struct backlog_scope month = { .from = r->month, .to = r->month };
-		const uint64_t open = *r->place ? 0 : backlog_select(b, &month).unattributed;
-		r->given = r->given > open ? r->given - (uint32_t)open : 0;
-	}
-}
-
 unsigned households_last(int64_t now_ms)
 {
 	struct civil now;
@@ -48,18 +35,17 @@ unsigned households_last(int64_t now_ms)
 	return month - (now.day < HOUSEHOLDS_DAY ? 2 : 1);
 }
 
-/* --- sums of places --- */
-
-struct cell {
-	char place[4];
-	bool secret, is_bound;
-	int64_t given, of[HOUSEHOLD_NUMBERS];
-};
-
-struct cells {
-	unsigned count;
-	struct cell cell[CELLS_MAX];
-};
+void households_omit_unattributed(struct households *now, const struct backlog *b)
+{
+	for (struct household_row *r = now->row; r < now->row + now->count; r++) {
+		const struct backlog_scope year = { .from = r->month - 11u, .to = r->month };
+		if (*r->place)
+			continue;
+		const struct backlog_counts c = backlog_select(b, &year);
+		const uint64_t open = c.unattributed > c.withdrawn ? c.unattributed - c.withdrawn : 0;
+		r->given = r->given > open ? r->given - (uint32_t)open : 0;
+	}
+}
 
 void household_region(const char *place, char out[4])
 {
@@ -67,508 +53,66 @@ void household_region(const char *place, char out[4])
 	snprintf(out, 4, "%s%.2s", *region ? "R" : "", region);
 }
 
-static struct cell *cell_of(struct cells *c, const char *place)
-{
-	unsigned i = 0;
-	while (i < c->count && strcmp(c->cell[i].place, place) != 0)
-		i++;
-	if (i == CELLS_MAX)
-		return &c->cell[CELLS_MAX - 1];
-	if (i == c->count) {
-		c->cell[c->count] = (struct cell){ .given = 0 };
-		snprintf(c->cell[c->count++].place, sizeof c->cell->place, "%s", place);
-	}
-	return &c->cell[i];
-}
-
-/* Whether a row was added after the first count of its month. */
-static bool is_late(const struct households *h, const struct household_row *r)
-{
-	for (unsigned i = 0; i < h->count && !*r->place; i++) {
-		if (h->row[i].month == r->month && h->row[i].kept < r->kept)
-			return true;
-	}
-	return *r->place == 'R';
-}
-
-/* Sums of the months from first to last by region, or by the départements of one. late: with what
- * was recorded late. */
-static void cells_fill(struct cells *c, const struct households *h, unsigned first, unsigned last,
-		       const char *region, bool late)
-{
-	char in[4];
-	c->count = 0;
-	for (unsigned i = 0; i < h->count; i++) {
-		const struct household_row *r = &h->row[i];
-		if (r->month < first || r->month > last)
-			continue;
-		household_region(r->place, in);
-		if ((region && strcmp(region, in) != 0) || (!late && is_late(h, r)))
-			continue;
-		struct cell *to = cell_of(c, region ? r->place : in);
-		to->given += r->given;
-		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
-			to->of[k] += r->of[k];
-	}
-}
-
-static struct cell cells_total(const struct cells *c)
-{
-	struct cell all = { .place = AREA_COUNTRY };
-	for (unsigned i = 0; i < c->count; i++) {
-		all.given += c->cell[i].given;
-		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
-			all.of[k] += c->cell[i].of[k];
-	}
-	return all;
-}
-
-/* --- the rule --- */
-
 bool household_is_safe(int64_t given, int64_t households, unsigned threshold)
 {
 	return households >= threshold && given - households >= threshold;
 }
 
-/* Hides the smallest number that is shown; last of all that of no place, which tells of nobody.
- * false: there is none. */
-static bool hide_next(struct cells *c)
+/* --- the three tables --- */
+
+void published_tables_clear(struct published_tables *t)
 {
-	struct cell *next = NULL;
-	for (unsigned i = 0; i < c->count; i++) {
-		struct cell *at = &c->cell[i];
-		if (at->given == 0 || at->secret)
-			continue;
-		if (!next || !*next->place || (*at->place && at->given < next->given))
-			next = at;
+	for (unsigned i = 0; i < PUBLISHED_TABLES; i++)
+		households_clear(&t->of[i]);
+}
+
+int published_tables_read(const Trac__HorizonReply *r, unsigned last, struct published_tables *out)
+{
+	const ProtobufCBinaryData text[PUBLISHED_TABLES] = { r->households, r->late, r->years };
+	int rc = 0;
+	*out = (struct published_tables){ 0 };
+	for (unsigned i = 0; rc == 0 && i < PUBLISHED_TABLES; i++) {
+		if (text[i].len > 0)
+			rc = households_read((struct span){ text[i].data, text[i].len }, last,
+					     &out->of[i]);
 	}
-	if (next)
-		next->secret = true;
-	return next;
+	return rc;
 }
 
-/* What is hidden in all follows from the total: it must tell of nobody, either. */
-static bool is_covered(const struct cells *c, unsigned threshold)
+static int compare_numbers(uint64_t a, uint64_t b)
 {
-	int64_t given = 0, households = 0;
-	unsigned hidden = 0;
-	for (unsigned i = 0; i < c->count; i++) {
-		if (!c->cell[i].secret)
-			continue;
-		hidden++;
-		given += c->cell[i].given;
-		households += c->cell[i].of[HOUSEHOLD_ALL];
-	}
-	return hidden == 0 || (hidden > 1 && household_is_safe(given, households, threshold));
+	return (a > b) - (a < b);
 }
 
-/* Hides cells whose total everybody knows. Returns false if the threshold hides nothing. */
-static bool cells_hide(struct cells *c, unsigned threshold)
+/* Compares the rows that both tables have. */
+static int compare_rows(const struct households *a, const struct households *b)
 {
-	if (threshold < 2)
-		return false;
-	for (unsigned i = 0; i < c->count; i++) {
-		struct cell *at = &c->cell[i];
-		at->secret = *at->place && at->given > 0 &&
-			     !household_is_safe(at->given, at->of[HOUSEHOLD_ALL], threshold);
-	}
-	while (!is_covered(c, threshold) && hide_next(c))
-		;
-	return true;
+	int order = 0;
+	for (unsigned i = 0; !order && i < a->count && i < b->count; i++)
+		order = memcmp(&a->row[i], &b->row[i], sizeof *a->row);
+	return order;
 }
 
-/*
- * Replaces the numbers of a cell with lower bounds, in a month whose total is not safe. A bound is
- * a multiple of the threshold, and leaves room for that many other recipients. It is therefore the
- * same whether all recipients have a low income or only nearly all, and 0 for a small number.
- * Hand-overs that were added after the first count are safe by themselves, and stay in the bound.
- */
-static void cell_bound(struct cell *c, const struct cell *first, unsigned threshold)
+static int compare_tables(const struct households *a, const struct households *b)
 {
-	const int64_t most = first->given > threshold ? first->given - threshold : 0;
-	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
-		const int64_t bound = first->of[k] < most ? first->of[k] : most;
-		c->of[k] += bound / threshold * threshold - first->of[k];
-	}
-	c->secret = c->is_bound = first->given > 0;
+	const int order = compare_numbers(a->count ? a->until : 0, b->count ? b->until : 0);
+	if (order)
+		return order;
+	return a->count != b->count ? compare_numbers(a->count, b->count) : compare_rows(a, b);
 }
 
-/* --- telling --- */
-
-/* Copies the rows of a month's quarter to `room`, so that the many sums of that quarter do not read
- * those of all years. Returns the copy, or the whole table if memory is short. */
-static const struct households *select_quarter(const struct households *h, unsigned month,
-					       struct households *room)
+bool published_tables_are_newer(const struct published_tables *other,
+				const struct published_tables *own)
 {
-	room->count = 0;
-	for (unsigned i = 0; i < h->count; i++) {
-		if (h->row[i].month / 3u == month / 3)
-			households_add(room, &h->row[i]);
-	}
-	return room->failed ? h : room;
-}
-
-struct telling {
-	const struct households *h;
-	unsigned threshold;
-	void (*tell)(void *ctx, const struct household_told *t);
-	void *ctx;
-	struct cells hidden;           /* regions with a secret month in this quarter */
-};
-
-static void tell_cell(const struct telling *w, const struct cell *c, unsigned month,
-		      unsigned months)
-{
-	struct household_told t = { .month = (uint16_t)month, .months = (uint8_t)months,
-				    .secret = c->secret };
-	memcpy(t.place, c->place, sizeof t.place);
-	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS && (!c->secret || c->is_bound); k++)
-		t.of[k] = (uint32_t)c->of[k];
-	if (c->given > 0)
-		w->tell(w->ctx, &t);
-}
-
-static void tell_month(struct telling *w, unsigned month)
-{
-	struct cells first, sum;
-	cells_fill(&first, w->h, month, month, NULL, false);
-	cells_fill(&sum, w->h, month, month, NULL, true);
-	const struct cell total = cells_total(&first);
-	const bool is_exposed = cells_hide(&first, w->threshold) &&
-				!household_is_safe(total.given, total.of[HOUSEHOLD_ALL],
-						   w->threshold);
-	struct cell all = cells_total(&sum);
-	for (unsigned i = 0; i < sum.count; i++) {
-		struct cell *c = &sum.cell[i];
-		/* what was secret stays so */
-		c->secret = cell_of(&first, c->place)->secret;
-		if (is_exposed)
-			cell_bound(c, cell_of(&first, c->place), w->threshold);
-		if (c->secret)
-			cell_of(&w->hidden, c->place);
-		tell_cell(w, c, month, 1);
-	}
-	if (is_exposed)
-		cell_bound(&all, &total, w->threshold);
-	tell_cell(w, &all, month, 1);
-}
-
-/* The départements of a region in a quarter; in each of its months, households and the rest. */
-struct quarter {
-	struct cells all;
-	int64_t poor[CELLS_MAX][3], rest[CELLS_MAX][3];
-};
-
-static void quarter_fill(struct quarter *q, const struct households *h, unsigned first,
-			 const char *region)
-{
-	struct cells month;
-	cells_fill(&q->all, h, first, first + 2, region, false);
-	for (unsigned k = 0; k < 3; k++) {
-		cells_fill(&month, h, first + k, first + k, region, false);
-		for (unsigned i = 0; i < q->all.count; i++) {
-			const struct cell *c = cell_of(&month, q->all.cell[i].place);
-			q->poor[i][k] = c->of[HOUSEHOLD_ALL];
-			q->rest[i][k] = c->given - c->of[HOUSEHOLD_ALL];
-		}
-	}
-}
-
-static bool is_together(const struct cells *c, unsigned a, unsigned b)
-{
-	return a == b || (c->cell[a].secret && c->cell[b].secret);
-}
-
-/*
- * The months of a region and the quarters of its départements are known: from all of them together
- * it can follow that everybody was poor who got a device in one month and département. Looks for
- * another truth with one household less there, one more elsewhere in that month, and so on, until
- * the sums are the same.
- */
-static bool is_pinned(const struct quarter *q, unsigned at, unsigned month)
-{
-	unsigned reached = 1u << month, before = 0;
-	if (q->poor[at][month] == 0 || q->rest[at][month] > 0)
-		return false;
-	while (reached != before) {
-		before = reached;
-		for (unsigned i = 0; i < q->all.count * 3; i++) {
-			if (!(before >> i % 3 & 1) || q->rest[i / 3][i % 3] == 0)
-				continue;
-			if (is_together(&q->all, i / 3, at))
-				return false;
-			for (unsigned k = 0; k < q->all.count * 3; k++)
-				reached |= (unsigned)(q->poor[k / 3][k % 3] > 0 &&
-						      is_together(&q->all, i / 3, k / 3)) << k % 3;
-		}
-	}
-	return true;
-}
-
-static bool is_any_pinned(const struct quarter *q)
-{
-	for (unsigned i = 0; i < q->all.count * 3; i++) {
-		if (is_pinned(q, i / 3, i % 3))
-			return true;
-	}
-	return false;
-}
-
-/* The sum of all départements would tell a month of their region that is secret. */
-static void tell_quarter(struct telling *w, unsigned first)
-{
-	struct cells regions;
-	struct quarter q;
-	cells_fill(&regions, w->h, first, first + 2, NULL, false);
-	for (unsigned i = 0; i < regions.count; i++) {
-		const char *region = regions.cell[i].place;
-		bool hidden = false;
-		for (unsigned k = 0; k < w->hidden.count; k++)
-			hidden = hidden || !strcmp(w->hidden.cell[k].place, region);
-		quarter_fill(&q, w->h, first, region);
-		const bool more = cells_hide(&q.all, w->threshold) && !hidden;
-		while (more && (!is_covered(&q.all, w->threshold) || is_any_pinned(&q)) &&
-		       hide_next(&q.all))
-			;
-		for (unsigned k = 0; k < q.all.count && *region; k++) {
-			q.all.cell[k].secret = q.all.cell[k].secret || hidden;
-			tell_cell(w, &q.all.cell[k], first, 3);
-		}
-	}
-	w->hidden.count = 0;
-}
-
-static unsigned first_month(const struct households *h, unsigned last)
-{
-	unsigned first = last + 1;
-	for (unsigned i = 0; i < h->count; i++)
-		first = h->row[i].month < first ? h->row[i].month : first;
-	return first;
-}
-
-void households_tell(const struct households *h, unsigned last, unsigned threshold,
-		     void tell(void *ctx, const struct household_told *t), void *ctx)
-{
-	struct telling w = { .h = h, .threshold = threshold, .tell = tell, .ctx = ctx };
-	struct households room = { .count = 0 };
-	for (unsigned month = first_month(h, last) / 3 * 3; month <= last; month++) {
-		if (month % 3 == 0)
-			w.h = select_quarter(h, month, &room);
-		tell_month(&w, month);
-		if (month % 3 == 2)
-			tell_quarter(&w, month - 2);
-	}
-	households_clear(&room);
-}
-
-/* Visits the regions of a month, or the départements of a region in a quarter, whose number of
- * hand-overs has changed. Returns the sum of the changes. */
-static struct household_told tell_changed(const struct telling *w, const struct households *now,
-					  unsigned first, const char *region)
-{
-	struct household_told all = { (uint16_t)first, region ? 3 : 1, .place = AREA_COUNTRY };
-	struct cells was, is;
-	cells_fill(&was, w->h, first, first + all.months - 1, region, !region);
-	cells_fill(&is, now, first, first + all.months - 1, region, !region);
-	for (unsigned i = 0; i < was.count; i++)
-		cell_of(&is, was.cell[i].place);
-	for (unsigned i = 0; i < is.count; i++) {
-		const int64_t lost = cell_of(&was, is.cell[i].place)->given - is.cell[i].given;
-		struct household_told t = { all.month, all.months, .late = lost < 0,
-					    .withdrawn = lost > 0 ? (uint32_t)lost : 0 };
-		memcpy(t.place, is.cell[i].place, sizeof t.place);
-		if (lost)
-			w->tell(w->ctx, &t);
-		all.late |= t.late;
-		all.withdrawn += t.withdrawn;
-	}
-	return all;
-}
-
-void households_tell_late(const struct households *kept, const struct households *now,
-			  unsigned last, void tell(void *ctx, const struct household_told *t),
-			  void *ctx)
-{
-	struct telling w = { .tell = tell, .ctx = ctx };
-	struct households kept_room = { .count = 0 }, now_room = { .count = 0 };
-	struct cells regions, frozen;
-	for (unsigned month = first_month(now, first_month(kept, last) - 1); month <= last;
-	     month++) {
-		const struct households *counted = select_quarter(now, month, &now_room);
-		w.h = select_quarter(kept, month, &kept_room);
-		const struct household_told country = tell_changed(&w, counted, month, NULL);
-		if (country.late || country.withdrawn)
-			tell(ctx, &country);
-		if (month % 3 != 2)
-			continue;
-		cells_fill(&regions, counted, month - 2, month, NULL, false);
-		cells_fill(&frozen, w.h, month - 2, month, NULL, false);
-		for (unsigned i = 0; i < frozen.count; i++)
-			cell_of(&regions, frozen.cell[i].place);
-		for (unsigned i = 0; i < regions.count; i++) {
-			if (*regions.cell[i].place)
-				tell_changed(&w, counted, month - 2, regions.cell[i].place);
-		}
-	}
-	households_clear(&kept_room);
-	households_clear(&now_room);
-}
-
-/* --- keeping --- */
-
-static void keep_new(struct households *kept, const struct households *now, unsigned month,
-		     unsigned last)
-{
-	for (unsigned i = 0; i < now->count; i++) {
-		struct household_row r = now->row[i];
-		r.kept = (uint16_t)last;
-		if (r.month == month)
-			households_add(kept, &r);
-	}
-}
-
-static void keep_late(struct households *kept, const struct households *now, unsigned month,
-		      unsigned last, unsigned threshold)
-{
-	struct cells was, is;
-	cells_fill(&was, kept, month, month, NULL, true);
-	cells_fill(&is, now, month, month, NULL, true);
-	for (unsigned i = 0; i < is.count; i++) {
-		const struct cell *a = &is.cell[i], *b = cell_of(&was, a->place);
-		struct household_row r = { .month = (uint16_t)month, .kept = (uint16_t)last };
-		/* below 2 nothing is secret */
-		if (threshold < 2 ? a->given <= b->given
-				  : !household_is_safe(a->given - b->given, a->of[0] - b->of[0],
-						       threshold))
-			continue;
-		memcpy(r.place, a->place, sizeof r.place);
-		r.given = (uint32_t)(a->given - b->given);
-		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
-			r.of[k] = a->of[k] > b->of[k] ? (uint32_t)(a->of[k] - b->of[k]) : 0;
-		households_add(kept, &r);
-	}
-}
-
-static void keep_month(struct households *kept, const struct households *now, unsigned month,
-		       unsigned last, unsigned threshold)
-{
-	bool known = false;
-	for (unsigned i = 0; i < kept->count; i++)
-		known = known || kept->row[i].month == month;
-	if (known)
-		keep_late(kept, now, month, last, threshold);
-	else
-		keep_new(kept, now, month, last);
-}
-
-void households_keep(struct households *kept, const struct households *now, unsigned last,
-		     unsigned threshold)
-{
-	for (unsigned month = first_month(now, last); month <= last; month++)
-		keep_month(kept, now, month, last, threshold);
-	kept->until = (uint16_t)last;
-}
-
-/* --- the table of another hub --- */
-
-/* The next row of a month from *at on, among those kept up to until. NULL: there is none. */
-static const struct household_row *next_row(const struct households *h, unsigned *at,
-					    unsigned month, unsigned until)
-{
-	while (*at < h->count && (h->row[*at].month != month || h->row[*at].kept > until))
-		++*at;
-	return *at < h->count ? &h->row[(*at)++] : NULL;
-}
-
-bool households_agree(const struct households *a, const struct households *b, unsigned month)
-{
-	const unsigned until = a->until < b->until ? a->until : b->until;
-	for (unsigned i = 0, k = 0;;) {
-		const struct household_row *x = next_row(a, &i, month, until);
-		const struct household_row *y = next_row(b, &k, month, until);
-		if (!x || !y)
-			return x == y;
-		if (strcmp(x->place, y->place) != 0 || x->given != y->given ||
-		    memcmp(x->of, y->of, sizeof x->of) != 0)
-			return false;
-	}
-}
-
-void households_adopt(struct households *kept, const struct households *other)
-{
-	for (unsigned month = first_month(other, other->until); month <= other->until; month++) {
-		const struct household_row *r;
-		if (!households_agree(kept, other, month))
-			continue;
-		for (unsigned at = 0; (r = next_row(other, &at, month, other->until));) {
-			if (r->kept > kept->until)
-				households_add(kept, r);
-		}
-	}
-}
-
-void households_keep_rest(struct households *kept, const struct households *other,
-			  const struct households *now, unsigned threshold)
-{
-	for (unsigned month = first_month(now, other->until); month <= other->until; month++) {
-		if (!households_agree(kept, other, month))
-			keep_month(kept, now, month, other->until, threshold);
-	}
-	kept->until = other->until;
-}
-
-static bool is_part_of(const struct cell *part, const struct cell *all)
-{
-	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
-		if (part->of[k] > all->of[k] || all->of[k] - part->of[k] > all->given - part->given)
-			return false;
-	}
-	return true;
-}
-
-static struct cell place_sum(const struct households *h, const struct household_row *at)
-{
-	struct cell sum = { .given = 0 };
-	for (unsigned i = 0; i < h->count; i++) {
-		const struct household_row *r = &h->row[i];
-		if (r->month != at->month || strcmp(r->place, at->place) != 0)
-			continue;
-		sum.given += r->given;
-		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
-			sum.of[k] += r->of[k];
-	}
-	return sum;
-}
-
-static bool are_regions_supported(const struct households *other, const struct households *now,
-				  unsigned month)
-{
-	struct cells part, all;
-	cells_fill(&part, other, month, month, NULL, true);
-	cells_fill(&all, now, month, month, NULL, true);
-	for (unsigned i = 0; i < part.count; i++) {
-		if (!is_part_of(&part.cell[i], cell_of(&all, part.cell[i].place)))
-			return false;
-	}
-	return true;
-}
-
-bool households_are_supported(const struct households *other, unsigned first,
-			      const struct households *now)
-{
-	/* An honest table has little more than one row for each month and place. */
-	if (other->count - first > 2 * now->count)
-		return false;
-	for (unsigned i = first; i < other->count; i++) {
-		const struct household_row *r = &other->row[i];
-		const struct cell part = place_sum(other, r), all = place_sum(now, r);
-		if (*r->place != 'R' && !is_part_of(&part, &all))
-			return false;
-		if ((i == first || r->month != r[-1].month) &&
-		    !are_regions_supported(other, now, r->month))
-			return false;
-	}
-	return true;
+	const struct households *years = &other->of[TABLE_OF_YEARS];
+	const struct households *own_years = &own->of[TABLE_OF_YEARS];
+	int order = compare_tables(&other->of[TABLE_OF_MONTHS], &own->of[TABLE_OF_MONTHS]);
+	if (!order)
+		order = compare_tables(&other->of[TABLE_OF_LATE], &own->of[TABLE_OF_LATE]);
+	if (!own_years->until)
+		return years->until || order > 0;
+	return !order && years->until > own_years->until && years->count >= own_years->count
+	       && !compare_rows(years, own_years);
 }
 
 /* --- the file --- */
@@ -630,7 +174,7 @@ int households_read(struct span text, unsigned last, struct households *h)
 		if (r.kept <= last)
 			households_add(h, &r);
 	}
-	h->until = (uint16_t)until;
+	h->until = (uint16_t)(until < last ? until : last);
 	if (!h->failed)
 		return 0;
 	households_clear(h);

@@ -9,7 +9,7 @@
 #include "proto/note/keys.h"
 #include "proto/tree/tree.h"
 
-/* --- published indicators: by the recipient's place for hand-overs, else by the workshop's --- */
+/* --- published indicators --- */
 
 enum published_number {
 	PUBLISHED_HOUSEHOLDS,
@@ -27,7 +27,7 @@ enum published_number {
 
 struct published {
 	const char *id;    /* of figure_table.c */
-	bool by_household; /* else by the département of the workshop */
+	bool by_household; /* by the recipient's département; else by the workshop's */
 };
 extern const struct published published_figure[PUBLISHED_COUNT];
 
@@ -47,17 +47,13 @@ struct figure_column {
 extern const struct figure_column figure_column[PUBLISHED_COUNT];
 
 /*
- * --- counts of low-income households (I03 and its parts) ---
+ * --- counts of low-income households (doc/spec/indicators.md#the-count-of-a-year) ---
  *
- * They are published once: each month for France and its regions, and each quarter for the
- * départements. A count of 2 identifies households, and 12 out of 12 reveals the situation of all.
- * A count is therefore published only if it, and the remaining hand-overs of its place, both reach
- * the threshold. The sum of the hidden counts follows from the total, so it must pass the same
- * test; otherwise another count is hidden. If France fails the test, all counts of that month are
- * secret, and only rounded lower bounds are published.
+ * I03 and its parts are published only for years that have ended. The hand-overs of a territory
+ * form a remainder, whose count is published as a rounded lower bound. Later hand-overs form more
+ * remainders. No hand-over is in two of them, so that no two bounds can be subtracted.
  *
- * A month is counted on the 10th of the next one and then frozen, so that a later return reveals no
- * household. Late hand-overs of a region are added once they pass the test by themselves.
+ * The counts are derived from tables that only grow, and therefore never change.
  */
 
 #define HOUSEHOLDS_DAY 10 /* in UTC */
@@ -67,7 +63,7 @@ enum { HOUSEHOLD_ALL, HOUSEHOLD_ERASED, HOUSEHOLD_SURE, HOUSEHOLD_NUMBERS }; /* 
 
 /* Months are year * 12 + month - 1. */
 struct household_row {
-	uint16_t month;
+	uint16_t month; /* December for a whole year */
 	uint16_t kept;  /* the last month that was over when this was counted */
 	char place[4];  /* "31"; "": not known; "R76": recorded late in that region */
 	uint32_t given; /* devices, whoever got them (I03t) */
@@ -82,27 +78,11 @@ struct households {
 };
 
 void households_clear(struct households *h);
-/* Adds the row of a month and a département, in any order. */
 void households_add(struct households *h, const struct household_row *row);
-/* Takes the unattributed hand-overs out of the rows without a place. */
+/* Takes the unattributed hand-overs out of a table that has one row for each year and place. */
 void households_omit_unattributed(struct households *now, const struct backlog *b);
 /* Returns the last month that is due to be counted at this time. */
 unsigned households_last(int64_t now_ms);
-/* Freezes the months up to `last` that `kept` lacks, and the hand-overs that came late. */
-void households_keep(struct households *kept, const struct households *now, unsigned last,
-		     unsigned threshold);
-/* Appends the rows that another hub has counted since kept->until, except those of months for which
- * the two tables already differ. Leaves kept->until unchanged. */
-void households_adopt(struct households *kept, const struct households *other);
-/* Counts the months up to other->until that households_adopt() left out, and sets kept->until. */
-void households_keep_rest(struct households *kept, const struct households *other,
-			  const struct households *now, unsigned threshold);
-/* Whether two tables have the same rows for a month, up to the last count of both. */
-bool households_agree(const struct households *a, const struct households *b, unsigned month);
-/* Whether the rows of another hub's table from `first` on count only hand-overs that are counted
- * here now. If so, the table cannot overstate a number, nor make a lower one appear exact. */
-bool households_are_supported(const struct households *other, unsigned first,
-			      const struct households *now);
 /* These convert a table to text and back. The second reads the rows that were frozen up to `last`,
  * and returns -1 if the text is malformed. */
 void households_write(const struct households *h, struct buffer *out);
@@ -110,48 +90,40 @@ int households_read(struct span text, unsigned last, struct households *h);
 /* Returns true if a count passes the test of secrecy. */
 bool household_is_safe(int64_t given, int64_t households, unsigned threshold);
 
-/* A published or secret count. */
-struct household_told {
-	uint16_t month; /* the first */
-	uint8_t months; /* 1; 3 for a département; 12 for what a year adds to those */
-	char place[4];  /* "FR", "R76", "31"; "": not known, or in no region */
-	bool secret;
-	bool late;                      /* has more hand-overs than when it was frozen */
-	uint32_t of[HOUSEHOLD_NUMBERS]; /* lower bounds if it is secret, usually 0 */
-	uint32_t withdrawn;             /* hand-overs that it has lost since */
-};
-
-/* Visits the counts of the months up to `last`. */
-void households_tell(const struct households *h, unsigned last, unsigned threshold,
-		     void tell(void *ctx, const struct household_told *t), void *ctx);
-/* Visits, with only `late` and `withdrawn` set, each period and place whose number of hand-overs
- * has changed since it was frozen. That number is public. */
-void households_tell_late(const struct households *kept, const struct households *now,
-			  unsigned last, void tell(void *ctx, const struct household_told *t),
-			  void *ctx);
 /* Writes the region of a place, such as "R76", or "" if it is in none. */
 void household_region(const char *place, char out[4]);
 
-/*
- * --- the remainders of a year (doc/spec/indicators.md#the-total-of-a-year) ---
- *
- * Once a year has ended, the hand-overs of a territory that none of its exact counts covers form a
- * remainder, whose count is published as a rounded lower bound. Later hand-overs form further
- * remainders. No hand-over is in two of them, so that no two bounds can be subtracted.
- *
- * Remainders are computed from two tables that only grow, and therefore never change. `kept` is the
- * table above. `late` has the hand-overs that each monthly count found in addition to the first
- * count of their month, by département.
- */
+/* Only releases up to 1.6.0 added to the first two. They published counts by month and quarter. */
+enum published_table { TABLE_OF_MONTHS, TABLE_OF_LATE, TABLE_OF_YEARS, PUBLISHED_TABLES };
 
-/* Adds the hand-overs that neither table has, and sets late->until to kept->until. */
-void remainders_keep(struct households *late, const struct households *kept,
-		     const struct households *now);
-/* Appends the newer rows of another hub, for the months on which both hubs agree, and counts the
- * other months. Returns false, and changes nothing, if those rows would overstate a count. */
-bool remainders_adopt(struct households *late, const struct households *kept,
-		      const struct households *other_late, const struct households *other_kept,
-		      const struct households *now);
+struct published_tables {
+	struct households of[PUBLISHED_TABLES];
+};
+
+void published_tables_clear(struct published_tables *t);
+/* Reads the tables as they were at the count of `last`. Clear them also after a failure. */
+int published_tables_read(const Trac__HorizonReply *r, unsigned last, struct published_tables *out);
+/* Returns true if a server must replace its own tables with those of another one. */
+bool published_tables_are_newer(const struct published_tables *other,
+				const struct published_tables *own);
+
+/* A published count. */
+struct household_told {
+	uint16_t month; /* the first */
+	uint8_t months; /* 12; in the table of months, 1, or 3 for a département */
+	char place[4];  /* "FR", "R76", "31"; "": not known, or in no region */
+	bool secret;    /* The numbers are only lower bounds. */
+	uint32_t of[HOUSEHOLD_NUMBERS];
+};
+
+/* Visits the counts that the table of months has published, up to `last`. */
+void months_tell(const struct households *h, unsigned last, unsigned threshold,
+		 void tell(void *ctx, const struct household_told *t), void *ctx);
+
+/* Returns true if the count of the month `last` has not been made. */
+bool years_are_due(const struct published_tables *t, unsigned last);
+/* Adds the hand-overs of ended years that no table has. `now` has a row for each year and place. */
+void years_fix(struct published_tables *t, const struct households *now, unsigned last);
 
 /* A term of the total of a year. */
 struct year_term {
@@ -162,15 +134,13 @@ struct year_term {
 	const struct households *rows; /* of a remainder; NULL for a sum of exact counts */
 };
 
-/* Visits the terms of a year, as of late->until, in the order in which they were fixed. */
-void remainders_visit(const struct households *kept, const struct households *late, unsigned year,
-		      unsigned threshold, void visit(void *ctx, const struct year_term *t),
-		      void *ctx);
-/* Visits, with `months` set to 12, what each year adds to the counts that households_tell() and
- * households_tell_late() visit for it. */
-void remainders_tell(const struct households *kept, const struct households *late,
-		     const struct households *now, unsigned threshold,
-		     void tell(void *ctx, const struct household_told *t), void *ctx);
+/* Visits the terms of a year, in the order in which they were fixed. */
+void years_visit(const struct published_tables *t, unsigned year, unsigned threshold,
+		 void visit(void *ctx, const struct year_term *t), void *ctx);
+/* Visits all published counts, less what was withdrawn since. A published year has at least the
+ * count of AREA_COUNTRY, and is secret in the territories that have none. */
+void years_tell(const struct published_tables *t, const struct households *now, unsigned threshold,
+		void tell(void *ctx, const struct household_told *t), void *ctx);
 
 /*
  * --- snapshots, which the code calls horizons ---

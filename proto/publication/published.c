@@ -5,8 +5,8 @@ const struct published published_figure[PUBLISHED_COUNT] = {
 	[PUBLISHED_HOUSEHOLDS] = { "I03", true },
 	[PUBLISHED_ERASED] = { "I03e", true },
 	[PUBLISHED_SURE] = { "I03c", true },
-	[PUBLISHED_GIVEN] = { "I03t", true },
-	[PUBLISHED_DATA_LEFT] = { "I03d", true },
+	[PUBLISHED_GIVEN] = { "I03t", false },
+	[PUBLISHED_DATA_LEFT] = { "I03d", false },
 	[PUBLISHED_COLLECTED] = { "I01", false },
 	[PUBLISHED_MADE] = { "I02", false },
 	[PUBLISHED_MADE_SURE] = { "I02c", false },
@@ -14,12 +14,12 @@ const struct published published_figure[PUBLISHED_COUNT] = {
 	[PUBLISHED_WASTE] = { "I21", false },
 };
 
-/* Their names and titles stand in files that were published: none ever changes. */
+/* Programs read these names, so none ever changes. */
 const struct figure_column figure_column[PUBLISHED_COUNT] = {
 	{ PUBLISHED_COLLECTED, "appareils_collectes", "Collectés (atelier)" },
 	{ PUBLISHED_MADE, "appareils_reconditionnes", "Déclarés reconditionnés (atelier)" },
 	{ PUBLISHED_MADE_SURE, "reconditionnes_confirmes", "dont testés et effacés" },
-	{ PUBLISHED_GIVEN, "appareils_mis_a_disposition", "Remis, tous publics (bénéficiaire)" },
+	{ PUBLISHED_GIVEN, "appareils_mis_a_disposition", "Remis, tous publics (atelier)" },
 	{ PUBLISHED_HOUSEHOLDS, "remis_menages_modestes", "Remis à des ménages modestes" },
 	{ PUBLISHED_SURE, "menages_modestes_confirmes", "dont testés et effacés" },
 	{ PUBLISHED_DATA_LEFT, "partis_avec_donnees", "Partis avec des données" },
@@ -40,9 +40,10 @@ const struct published_text published_text[PUBLISHED_COUNT] = {
 		  "(décret n°\u00a02022-190).",
 		  "Devices declared refurbished whose tests and erasure are recorded (décret n° 2022-190)." } },
 	[PUBLISHED_GIVEN] = { { "Remis à des bénéficiaires", "Given to recipients" },
-		{ "Appareils remis à une personne, quels que soient ses revenus, comptés là où elle habite.",
-		  "Devices given to a person, whatever their income, counted where that person lives." } },
-	[PUBLISHED_HOUSEHOLDS] = { { "Remis à des ménages modestes", "Given to low-income households" },
+		{ "Appareils remis à une personne, quels que soient ses revenus, comptés là où est l'atelier.",
+		  "Devices given to a person, whatever their income, counted where the workshop is." } },
+	[PUBLISHED_HOUSEHOLDS] = { { "Remis à des ménages modestes (indicateur FNE, I03)",
+				     "Given to low-income households (FNE indicator, I03)" },
 		{ "Ordinateurs, tablettes et téléphones reconditionnés donnés, prêtés, loués ou vendus à prix "
 		  "solidaire à un ménage que l'atelier a noté modeste ou précaire.",
 		  "Refurbished computers, tablets and phones given, lent, rented or sold at a solidarity price "

@@ -1,4 +1,4 @@
-/* The remainders of a year: rounded counts of the households that its exact counts omit. */
+/* The public count of a year, as a sum of rounded remainders. */
 #include "proto/publication/publication.h"
 
 #include <stdlib.h>
@@ -57,7 +57,7 @@ static void add_row(struct sum *to, const struct household_row *r, int sign)
 	add_counts(to, r->of, sign);
 }
 
-/* --- the table of late hand-overs --- */
+/* --- the hand-overs that no table has --- */
 
 /* Returns when a month was first counted, or UINT16_MAX. Its later rows are late groups. */
 static unsigned first_count(const struct households *kept, unsigned month)
@@ -70,126 +70,98 @@ static unsigned first_count(const struct households *kept, unsigned month)
 	return first;
 }
 
-/* Adds the rows of a month that were counted up to `until`, by place. */
-static void add_month(struct sums *to, const struct households *h, unsigned month, unsigned until,
-		      int sign)
+static unsigned first_year(const struct households *h, unsigned first)
 {
-	for (unsigned i = 0; i < h->count; i++) {
-		if (h->row[i].month == month && h->row[i].kept <= until)
-			add_row(find_sum(to, h->row[i].place, 0), &h->row[i], sign);
-	}
-}
-
-/* Returns what each place of a month has now, less what the two tables hold. Free the result. */
-static struct sums find_changes(const struct households *kept, const struct households *late,
-				const struct households *now, unsigned month)
-{
-	struct sums changes = { 0 };
-	add_month(&changes, now, month, UINT16_MAX, 1);
-	add_month(&changes, kept, month, first_count(kept, month), -1);
-	add_month(&changes, late, month, UINT16_MAX, -1);
-	return changes;
-}
-
-static unsigned first_month(const struct households *h)
-{
-	unsigned first = UINT16_MAX;
 	for (unsigned i = 0; i < h->count; i++)
-		first = (unsigned)least(first, h->row[i].month);
+		first = (unsigned)least(first, h->row[i].month / 12);
 	return first;
 }
 
-/* Appends the hand-overs of a month that neither table has. `to` may be `late`. */
-static void count_late(struct households *to, const struct households *kept,
-		       const struct households *late, const struct households *now, unsigned month,
-		       unsigned until)
+static void add_sum(struct sum *to, const struct sum *s)
 {
-	if (first_count(kept, month) > until)
-		return;
-	const struct sums changes = find_changes(kept, late, now, month);
+	to->given += s->given;
+	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+		to->of[k] += s->of[k];
+}
+
+/* A late group of 1.5.0 has no rows by département, so its whole region gets one sum. */
+static void merge_region(struct sums *changes, struct sum *region)
+{
+	char in[4];
+	for (struct sum *s = changes->at; s < changes->at + changes->count; s++) {
+		household_region(s->place, in);
+		if (s == region || strcmp(in, region->place) != 0)
+			continue;
+		add_sum(region, s);
+		s->given = 0;
+	}
+}
+
+static void add_year(struct sums *to, const struct households *h, unsigned year, int sign)
+{
+	for (const struct household_row *r = h->row; r < h->row + h->count; r++) {
+		if (r->month / 12 == year)
+			add_row(find_sum(to, r->place, 0), r, sign);
+	}
+}
+
+/* Returns what each place has now, less what the tables hold of that year. Free the result. */
+static struct sums find_changes(const struct published_tables *t, const struct households *now,
+				unsigned year)
+{
+	const struct households *months = &t->of[TABLE_OF_MONTHS];
+	struct sums changes = { 0 };
+	add_year(&changes, now, year, 1);
+	add_year(&changes, &t->of[TABLE_OF_LATE], year, -1);
+	add_year(&changes, &t->of[TABLE_OF_YEARS], year, -1);
+	for (const struct household_row *r = months->row; r < months->row + months->count; r++) {
+		/* The table of late hand-overs has those of the groups up to its own count. */
+		if (r->month / 12 == year
+		    && (r->kept > t->of[TABLE_OF_LATE].until
+			|| r->kept == first_count(months, r->month)))
+			add_row(find_sum(&changes, r->place, 0), r, -1);
+	}
 	for (unsigned i = 0; i < changes.count; i++) {
-		const struct sum *s = &changes.at[i];
-		struct household_row r = { (uint16_t)month, (uint16_t)until,
-					   .given = (uint32_t)excess(s->given, 0) };
-		memcpy(r.place, s->place, sizeof r.place);
-		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
-			r.of[k] = (uint32_t)least(excess(s->of[k], 0), r.given);
-		if (r.given > 0)
-			households_add(to, &r);
+		if (*changes.at[i].place == 'R')
+			merge_region(&changes, &changes.at[i]);
 	}
-	free(changes.at);
+	return changes;
 }
 
-void remainders_keep(struct households *late, const struct households *kept,
-		     const struct households *now)
+static unsigned last_count(const struct published_tables *t)
 {
-	if (late->until >= kept->until)
-		return;
-	for (unsigned month = first_month(kept); month <= kept->until; month++)
-		count_late(late, kept, late, now, month, kept->until);
-	late->until = kept->until;
+	const unsigned late = t->of[TABLE_OF_LATE].until, years = t->of[TABLE_OF_YEARS].until;
+	return late > years ? late : years;
 }
 
-/* Whether rows claim no more households than this node finds. Hand-overs that it lacks do no harm,
- * because they are subtracted as withdrawn. */
-static bool are_supported(const struct households *added, const struct households *kept,
-			  const struct households *late, const struct households *now,
-			  unsigned month)
+bool years_are_due(const struct published_tables *t, unsigned last)
 {
-	struct sums claimed = { 0 }, found = find_changes(kept, late, now, month);
-	bool are = true;
-	add_month(&claimed, added, month, UINT16_MAX, 1);
-	for (unsigned i = 0; i < claimed.count; i++) {
-		const struct sum *a = &claimed.at[i], *b = find_sum(&found, a->place, 0);
-		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
-			are &= a->of[k] <= excess(b->of[k], 0) + excess(a->given, b->given);
-	}
-	free(claimed.at);
-	free(found.at);
-	return are;
+	return last > last_count(t);
 }
 
-static void copy_month(struct households *to, const struct households *from, unsigned month,
-		       unsigned first_kept, unsigned last_kept)
+void years_fix(struct published_tables *t, const struct households *now, unsigned last)
 {
-	for (unsigned i = 0; i < from->count; i++) {
-		const struct household_row *r = &from->row[i];
-		if (r->month == month && r->kept >= first_kept && r->kept <= last_kept)
-			households_add(to, r);
+	for (unsigned year = first_year(now, UINT16_MAX); year < (last + 1) / 12; year++) {
+		const struct sums changes = find_changes(t, now, year);
+		for (const struct sum *s = changes.at; s < changes.at + changes.count; s++) {
+			struct household_row r = { (uint16_t)(year * 12 + 11), (uint16_t)last,
+						   .given = (uint32_t)excess(s->given, 0) };
+			memcpy(r.place, s->place, sizeof r.place);
+			for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+				r.of[k] = (uint32_t)least(excess(s->of[k], 0), r.given);
+			if (r.given > 0)
+				households_add(&t->of[TABLE_OF_YEARS], &r);
+		}
+		free(changes.at);
 	}
-}
-
-bool remainders_adopt(struct households *late, const struct households *kept,
-		      const struct households *other_late, const struct households *other_kept,
-		      const struct households *now)
-{
-	const unsigned until = (unsigned)least(other_late->until, kept->until);
-	struct households added = { .count = 0 };
-	/* An honest table has only a few rows for each month and place. */
-	bool is_supported = other_late->count <= late->count + 4 * now->count;
-	if (until <= late->until)
-		return true;
-	for (unsigned month = first_month(kept); is_supported && month <= until; month++) {
-		if (first_count(kept, month) <= until && households_agree(kept, other_kept, month)
-		    && households_agree(late, other_late, month))
-			copy_month(&added, other_late, month, late->until + 1U, until);
-		else
-			count_late(&added, kept, late, now, month, until);
-		is_supported = are_supported(&added, kept, late, now, month);
-	}
-	for (unsigned i = 0; is_supported && i < added.count; i++)
-		households_add(late, &added.row[i]);
-	if (is_supported)
-		late->until = (uint16_t)until;
-	households_clear(&added);
-	return is_supported;
+	t->of[TABLE_OF_YEARS].until = (uint16_t)last;
 }
 
 /* --- replaying the monthly counts of a year --- */
 
 enum level { NETWORK, REGION, DEPARTMENT, LEVELS };
 
-/* A row of either table, and its state at each level. */
+/* A row of one of the tables, and its state at each level. */
 struct entry {
 	struct household_row row;
 	/* A late group has the same hand-overs as some late rows, but no département. */
@@ -204,8 +176,9 @@ struct entry {
 
 struct replay {
 	unsigned year, threshold;
-	unsigned step; /* of the rounding: the threshold, but at least 1 */
-	unsigned kept; /* the monthly count that is being replayed */
+	unsigned step;       /* of the rounding: the threshold, but at least 1 */
+	unsigned kept;       /* the monthly count that is being replayed */
+	unsigned last_month; /* of the table of months */
 	unsigned count, room;
 	struct entry *entry; /* owned */
 	/* What each territory has left out, by month or quarter, and apart if it came late. */
@@ -307,15 +280,17 @@ static void decide_secrecy(struct replay *p)
 		if (e->kind == FIRST_COUNT && e->row.kept <= p->kept)
 			households_add(&first, &e->row);
 	}
-	households_tell(&first, p->year * 12 + 11, p->threshold, mark_secret, p);
+	months_tell(&first, p->year * 12 + 11, p->threshold, mark_secret, p);
 	households_clear(&first);
 }
 
 /* Whether an exact count of its territory includes the hand-overs of an entry. */
 static bool is_exact(const struct replay *p, const struct entry *e, enum level level)
 {
+	/* A département published a quarter only once it had all three months. */
 	if (e->kind == FIRST_COUNT)
-		return !e->is_secret[level];
+		return !e->is_secret[level]
+		       && (level != DEPARTMENT || e->row.month / 3u * 3 + 2 <= p->last_month);
 	/* A late group of a hidden month still shows in the network's count. */
 	return level != DEPARTMENT && e->grouped <= p->kept;
 }
@@ -429,11 +404,11 @@ static void fix_remainder(struct replay *p, enum level level, const struct sum *
 	struct households rows = { .count = 0 };
 	struct year_term t = make_term(p, all->place);
 	char territory[LEVELS][4];
-	if (!*all->place || all->given < 2 * (int64_t)p->step)
+	if (!*all->place || all->given < 2 * (int64_t)p->threshold)
 		return;
 	write_territories(all->place, territory);
 	/* Each number is a part of the one before it. */
-	int64_t bound = all->given - p->step;
+	int64_t bound = all->given - p->threshold;
 	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
 		/* A département may have nearly all hand-overs of its region. */
 		int64_t margin = 0;
@@ -492,15 +467,20 @@ static void replay_count(struct replay *p)
 	}
 }
 
-void remainders_visit(const struct households *kept, const struct households *late, unsigned year,
-		      unsigned threshold, void visit(void *ctx, const struct year_term *t),
-		      void *ctx)
+void years_visit(const struct published_tables *t, unsigned year, unsigned threshold,
+		 void visit(void *ctx, const struct year_term *t), void *ctx)
 {
+	const struct households *years = &t->of[TABLE_OF_YEARS];
 	struct replay p = { .year = year, .threshold = threshold, .visit = visit, .ctx = ctx };
 	p.step = threshold > 1 ? threshold : 1;
+	p.last_month = t->of[TABLE_OF_MONTHS].until;
 	for (unsigned month = year * 12; month < year * 12 + 12; month++)
-		load_month(&p, kept, late, month);
-	for (p.kept = year * 12 + 11; p.count > 0 && p.kept <= late->until; p.kept++)
+		load_month(&p, &t->of[TABLE_OF_MONTHS], &t->of[TABLE_OF_LATE], month);
+	for (const struct household_row *r = years->row; r < years->row + years->count; r++) {
+		if (r->month / 12 == year)
+			add_entry(&p, r)->grouped = NEVER_GROUPED;
+	}
+	for (p.kept = year * 12 + 11; p.count > 0 && p.kept <= last_count(t); p.kept++)
 		replay_count(&p);
 	for (enum level level = NETWORK; level < LEVELS; level++)
 		free(p.secrets[level].at);
@@ -509,56 +489,112 @@ void remainders_visit(const struct households *kept, const struct households *la
 
 /* --- publishing --- */
 
-/* In the sums of this section, the key is a year. `of` is what its terms add to the sum of its
- * months, and `given` the withdrawn hand-overs that this sum does not subtract already. */
+/* The sums of one year, by territory. In `truth`, `given` is the number of withdrawn hand-overs. */
+struct telling {
+	unsigned year, threshold;
+	struct sums terms, months, truth;
+	void (*tell)(void *ctx, const struct household_told *t);
+	void *ctx;
+};
 
-static void add_term(void *gains, const struct year_term *t)
+static void add_term(void *telling, const struct year_term *t)
 {
-	add_counts(find_sum(gains, t->place, t->year), t->of, 1);
+	add_counts(find_sum(&((struct telling *)telling)->terms, t->place, 0), t->of, 1);
 }
 
-static void subtract_told(void *gains, const struct household_told *t)
-{
-	struct sum *s = find_sum(gains, t->place, t->month / 12U);
-	add_counts(s, t->of, -1);
-	s->given -= t->withdrawn;
-}
-
-static void add_withdrawn(struct sums *gains, const struct sums *changes, unsigned year)
+static void add_to_territories(struct sums *to, const struct sum *s)
 {
 	char territory[LEVELS][4];
-	for (unsigned i = 0; i < changes->count; i++) {
-		write_territories(changes->at[i].place, territory);
-		for (enum level level = NETWORK; changes->at[i].given < 0 && level < LEVELS;
-		     level++)
-			find_sum(gains, territory[level], year)->given -= changes->at[i].given;
+	write_territories(s->place, territory);
+	for (enum level level = NETWORK; level < LEVELS && *territory[level]; level++)
+		add_sum(find_sum(to, territory[level], 0), s);
+}
+
+static void find_truth(struct telling *w, const struct published_tables *t,
+		       const struct households *now)
+{
+	struct sums places = { 0 }, changes = find_changes(t, now, w->year);
+	add_year(&places, now, w->year, 1);
+	for (unsigned i = 0; i < places.count; i++) {
+		places.at[i].given = 0;
+		add_to_territories(&w->truth, &places.at[i]);
+	}
+	for (unsigned i = 0; i < changes.count; i++) {
+		struct sum withdrawn = { .given = excess(0, changes.at[i].given) };
+		memcpy(withdrawn.place, changes.at[i].place, sizeof withdrawn.place);
+		add_to_territories(&w->truth, &withdrawn);
+	}
+	free(places.at);
+	free(changes.at);
+}
+
+/* Any withdrawn hand-over may have counted. If corrections have still made the count too high, it
+ * falls to a rounded value. */
+static void tell_bound(struct telling *w, struct household_told t)
+{
+	const struct sum *truth = find_sum(&w->truth, t.place, 0);
+	const int64_t step = w->threshold > 1 ? w->threshold : 1;
+	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
+		const int64_t bound = excess(t.of[k], truth->given);
+		t.of[k] = (uint32_t)(bound > truth->of[k] ? truth->of[k] / step * step : bound);
+	}
+	w->tell(w->ctx, &t);
+}
+
+static void tell_month(void *telling, const struct household_told *t)
+{
+	struct telling *w = telling;
+	if (t->month / 12 != w->year)
+		return;
+	add_counts(find_sum(&w->months, t->place, 0), t->of, 1);
+	tell_bound(w, *t);
+}
+
+/* A year has at least the sum of the months that were published. */
+static void tell_year(struct telling *w)
+{
+	for (unsigned i = 0; i < w->months.count; i++)
+		find_sum(&w->terms, w->months.at[i].place, 0);
+	for (const struct sum *s = w->terms.at; s < w->terms.at + w->terms.count; s++) {
+		const struct sum *months = find_sum(&w->months, s->place, 0);
+		struct household_told t = { (uint16_t)(w->year * 12), 12, .secret = true };
+		memcpy(t.place, s->place, sizeof t.place);
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			t.of[k] = (uint32_t)(s->of[k] + excess(months->of[k], s->of[k]));
+		if (*t.place)
+			tell_bound(w, t);
 	}
 }
 
-void remainders_tell(const struct households *kept, const struct households *late,
-		     const struct households *now, unsigned threshold,
-		     void tell(void *ctx, const struct household_told *t), void *ctx)
+static bool has_year(const struct households *h, unsigned year)
 {
-	const unsigned end = (late->until + 1U) / 12 * 12;
-	struct sums gains = { 0 };
-	if (first_month(kept) >= end)
-		return;
-	for (unsigned year = first_month(kept) / 12; year < end / 12; year++)
-		remainders_visit(kept, late, year, threshold, add_term, &gains);
-	households_tell(kept, end - 1, threshold, subtract_told, &gains);
-	households_tell_late(kept, now, end - 1, subtract_told, &gains);
-	for (unsigned month = first_month(kept); month < end; month++) {
-		const struct sums changes = find_changes(kept, late, now, month);
-		add_withdrawn(&gains, &changes, month / 12);
-		free(changes.at);
+	for (unsigned i = 0; i < h->count; i++) {
+		if (h->row[i].month / 12 == year)
+			return true;
 	}
-	for (const struct sum *s = gains.at; s < gains.at + gains.count; s++) {
-		struct household_told t = { (uint16_t)(s->key * 12), 12, .secret = true };
-		memcpy(t.place, s->place, sizeof t.place);
-		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
-			t.of[k] = (uint32_t)excess(s->of[k], excess(s->given, 0));
-		if (t.of[HOUSEHOLD_ALL] || t.of[HOUSEHOLD_ERASED] || t.of[HOUSEHOLD_SURE])
-			tell(ctx, &t);
+	return false;
+}
+
+void years_tell(const struct published_tables *t, const struct households *now, unsigned threshold,
+		void tell(void *ctx, const struct household_told *t), void *ctx)
+{
+	const struct households *months = &t->of[TABLE_OF_MONTHS], *years = &t->of[TABLE_OF_YEARS];
+	const unsigned last = months->until > last_count(t) ? months->until : last_count(t);
+	for (unsigned year = first_year(years, first_year(months, UINT16_MAX)); year <= last / 12;
+	     year++) {
+		struct telling w = { year, threshold, .tell = tell, .ctx = ctx };
+		find_truth(&w, t, now);
+		if (has_year(months, year))
+			months_tell(months, (unsigned)least(months->until, year * 12 + 11),
+				    threshold, tell_month, &w);
+		if (year * 12 + 11 <= last_count(t)
+		    && (has_year(months, year) || has_year(years, year))) {
+			find_sum(&w.terms, AREA_COUNTRY, 0);
+			years_visit(t, year, threshold, add_term, &w);
+			tell_year(&w);
+		}
+		free(w.terms.at);
+		free(w.months.at);
+		free(w.truth.at);
 	}
-	free(gains.at);
 }

@@ -35,11 +35,9 @@ int counters_evaluate(const struct counters_source *s, const struct indicator_qu
  * snapshot; NULL: all. */
 int64_t coverage_last_recorded(struct txn *t, const struct member *m,
 			       const struct horizon_text *at);
-/* Counts a member's hand-overs that need a monthly report, and have none. */
-uint64_t coverage_unreported(struct txn *t, const char *member);
-/* Counts a member's hand-overs of these months whose households are not in its log. */
-uint64_t coverage_private_hand_overs(struct txn *t, const char *member, unsigned first_month,
-				     unsigned last_month);
+/* Adds a member's months of that range to a backlog. */
+void coverage_read_member(struct txn *t, const char *member, unsigned first_month,
+			  unsigned last_month, struct backlog *out);
 
 /* --- lists of contributions --- */
 

@@ -50,7 +50,7 @@ int figures_sum(struct txn *t, const struct figures_query *q, const struct tally
 		struct figure_sum *sum)
 {
 	if (summaries_suffice(q, changes, sum))
-		summaries_sum(t, q, sum, NULL, 0);
+		summaries_sum(t, q, sum, NULL);
 	else
 		cells_sum(t, q, changes, ~0u, sum);
 	return txn_failed(t) ? -1 : 0;
@@ -69,67 +69,32 @@ static struct figure_sum *create_sum(const struct evaluation *e, const struct in
 
 /* --- the backlog --- */
 
-uint64_t coverage_private_hand_overs(struct txn *t, const char *member, unsigned first_month,
-				     unsigned last_month)
+void coverage_read_member(struct txn *t, const char *member, unsigned first_month,
+			  unsigned last_month, struct backlog *out)
 {
 	struct contribution c;
 	struct cell_walk w;
-	uint64_t count = 0;
 	cell_walk_begin(&w, t, NULL, COUNT_COVERAGE, first_month);
 	while (next_cell(&w, last_month, &c)) {
-		if (c.detail < COVERAGE_MONTHLY && !strcmp(c.structure, member))
-			count += c.number;
+		if (c.detail != COVERAGE_DESTINATION && !strcmp(c.structure, member))
+			backlog_add_cell(out, &c);
 	}
 	cell_walk_end(&w);
-	return count;
-}
-
-uint64_t coverage_unreported(struct txn *t, const char *member)
-{
-	struct contribution c;
-	struct cell_walk w;
-	uint64_t total = 0;
-	int64_t balance = 0; /* A report covers only the hand-overs of its own month. */
-	cell_walk_begin(&w, t, NULL, COUNT_COVERAGE, 0);
-	for (unsigned month = 0; next_cell(&w, 0, &c); month = c.month) {
-		if (c.month != month) {
-			total += balance > 0 ? (uint64_t)balance : 0;
-			balance = 0;
-		}
-		if (c.detail <= COVERAGE_MONTHLY && !strcmp(c.structure, member))
-			balance += c.detail == COVERAGE_MONTHLY ? -(int64_t)c.number
-								: (int64_t)c.number;
-	}
-	cell_walk_end(&w);
-	return total + (balance > 0 ? (uint64_t)balance : 0);
-}
-
-/* Returns true for the cell of an early report that a later one will extend. A workshop's own rows
- * are always complete, and a snapshot or an answer to a workshop is the same in all versions. */
-static bool is_unfinished(const struct counters_source *s, const struct figures_query *q,
-			  const struct contribution *c)
-{
-	if (c->detail != COVERAGE_MONTHLY || s->changes || s->snapshot || q->stated_by
-	    || c->month < report_month_at(s->now_ms))
-		return false;
-	const struct member *m = registry_by_name(s->registry, c->structure);
-	return m && member_may_link(m);
 }
 
 /* Adds the hand-overs and reports from a month on. The backlog of a snapshot covers all months,
  * because a publication asks for one year at a time. */
 static void read_hand_overs(const struct counters_source *s, const struct figures_query *q,
-			    unsigned from_month, struct backlog *out)
+			    struct backlog *out)
 {
 	struct contribution c;
 	struct cell_walk w;
-	cell_walk_begin(&w, s->counters, s->changes, COUNT_COVERAGE, s->snapshot ? 0 : from_month);
+	cell_walk_begin(&w, s->counters, s->changes, COUNT_COVERAGE,
+			s->snapshot ? 0 : q->from_month);
 	while (next_cell(&w, s->snapshot ? 0 : q->to_month, &c)) {
 		if (c.detail < COVERAGE_MONTHLY || !q->stated_by
 		    || !strcmp(q->stated_by, c.structure))
 			backlog_add_cell(out, &c);
-		if (is_unfinished(s, q, &c))
-			backlog_mark_unfinished(out, &c);
 	}
 	cell_walk_end(&w);
 }
@@ -163,20 +128,18 @@ static void read_workshops(const struct counters_source *s, struct evaluation *e
 	last_events_clear(&ends);
 }
 
-/* A past month whose report matches its hand-overs changes no status of a question that the
- * summaries can answer, and they show which months those are. They do not show what a workshop may
- * know of the others' reports, or whether the report of the current month is unfinished. */
+/* A month whose total matches its hand-overs changes no status of a question that the summaries can
+ * answer, and they show which months those are. They do not show what a workshop may know of the
+ * others' totals. */
 static void read_sum_and_backlog(const struct counters_source *s, struct evaluation *e)
 {
 	const struct figures_query *q = &e->query->cells;
-	const unsigned now = report_month_at(s->now_ms);
 	if (s->snapshot || q->stated_by || !summaries_suffice(q, s->changes, e->sum)) {
 		figures_sum(s->counters, q, s->changes, e->sum);
-		read_hand_overs(s, q, q->from_month, &e->backlog);
-		return;
+		read_hand_overs(s, q, &e->backlog);
+	} else {
+		summaries_sum(s->counters, q, e->sum, &e->backlog);
 	}
-	summaries_sum(s->counters, q, e->sum, &e->backlog, now);
-	read_hand_overs(s, q, now > q->from_month ? now : q->from_month, &e->backlog);
 }
 
 struct fork_reading {

@@ -37,10 +37,10 @@ void cells_sum(struct txn *t, const struct figures_query *q, const struct tally 
 void summaries_add(struct summaries *s, struct txn *t, const struct contribution *change,
 		   int presence);
 /* Adds the selected summaries to a sum. Unless `open` is NULL, it receives the cells of
- * COUNT_COVERAGE of each month and département in which the monthly reports of a selected workshop
- * do not match its hand-overs. That is done only for the months before `end_month`. */
+ * COUNT_COVERAGE of each month and département in which the totals of a selected workshop do not
+ * match its hand-overs. */
 void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum,
-		   struct backlog *open, unsigned end_month);
+		   struct backlog *open);
 /* Returns true if the store has exactly these summaries. It frees them. */
 bool summaries_match(struct summaries *s, struct txn *t);
 

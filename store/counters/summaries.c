@@ -215,7 +215,7 @@ static bool add_measures(struct span value, struct figure_group *g)
 }
 
 /* Adds one summary to a sum. Returns true unless its MEASURE_KEPT is known to be 0, which means
- * that monthly reports cover exactly its hand-overs. */
+ * that a total covers exactly its hand-overs. */
 static bool sum_one(struct txn *t, const struct contribution *like, struct span value,
 		    struct summary *room, struct figure_sum *sum)
 {
@@ -250,7 +250,7 @@ static void read_coverage(struct txn *t, const uint8_t place[PLACE_SIZE], struct
 }
 
 void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum,
-		   struct backlog *open, unsigned end_month)
+		   struct backlog *open)
 {
 	const uint8_t from[] = { ROW_SUMMARY, (uint8_t)(q->from_month >> 8),
 				 (uint8_t)q->from_month };
@@ -278,8 +278,7 @@ void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_s
 		if (is_filtered && !figures_asked(q, &like))
 			continue;
 		const bool is_open = sum_one(t, &like, value, &room, sum) && !like.counter;
-		if (!is_open || !open || like.month >= end_month
-		    || (last_open && !memcmp(last_open, place, PLACE_SIZE)))
+		if (!is_open || !open || (last_open && !memcmp(last_open, place, PLACE_SIZE)))
 			continue;
 		read_coverage(t, place, open);
 		last_open = place;

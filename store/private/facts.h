@@ -11,12 +11,13 @@
 #define FACT_RECIPIENTS_UNINDEXED "recipients-unindexed"
 /* The time, in ms since 1970, since when households stay out of the log. */
 #define FACT_HOUSEHOLDS_SINCE "households-since"
-/* The household counts that were published, as households_write() formats them. */
+/* The tables of the published households (enum published_table), as households_write() formats
+ * them. */
 #define FACT_HOUSEHOLDS_PUBLISHED "households-published"
-/* The late hand-overs that the remainders of published years include, in the same format. */
 #define FACT_HOUSEHOLDS_LATE "households-late"
-/* Followed by a period: a hash of the state in which its households were last reported to hubs. */
-#define FACT_REPORTED "reported "
+#define FACT_HOUSEHOLDS_YEARS "households-years"
+/* Identifies the month and the hubs for which the due totals of households were last sent. */
+#define FACT_TOTALS_ROUND "totals-round"
 /* Followed by a member's name: the newest SignedListing of that member. */
 #define FACT_LISTING "listing "
 /* Followed by a member's name: a time on the last day on which it was connected to this server. */

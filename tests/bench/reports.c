@@ -73,13 +73,17 @@ static void append_report(struct txn *t, uint32_t log, unsigned month, struct st
 	Trac__Event e = TRAC__EVENT__INIT;
 	struct buffer sheet;
 
-	report.has_month = report.has_events = true;
-	report.month = month;
-	report.events = (uint32_t)stated_hand_overs(sums);
+	Trac__CoveredMonth covered = TRAC__COVERED_MONTH__INIT, *months = &covered;
+	report.has_month = covered.has_month = covered.has_hand_overs = true;
+	report.month = covered.month = month;
+	covered.department = sums->row->department;
+	covered.hand_overs = (uint32_t)stated_hand_overs(sums, NULL);
+	report.n_covered = 1;
+	report.covered = &months;
 	buffer_init(&sheet, REPORT_BYTES_MAX);
 	write_sheet(sums, &report, hub, &sheet);
-	report.has_sheet = true;
-	report.sheet = (ProtobufCBinaryData){ sheet.used, sheet.data };
+	report.has_total = true;
+	report.total = (ProtobufCBinaryData){ sheet.used, sheet.data };
 	e.has_id = e.has_time_ms = e.has_recorded_ms = true;
 	e.id = (ProtobufCBinaryData){ sizeof id, (uint8_t *)id };
 	e.time_ms = e.recorded_ms = civil_to_ms(&due);

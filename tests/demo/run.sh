@@ -74,7 +74,9 @@ admit_members() {
 	next_port
 	trac authority init authority --network "$NETWORK" --name authority \
 		--title 'Réseau Exemple' --listen "127.0.0.1:$PORT" >/dev/null
-	start_node authority
+	# The authority fixes the public count once a month, and must not do so before the work.
+	late_clock >&2 || exit 1
+	start_node authority env LATE_S=$((-40 * 86400)) "LD_PRELOAD=$LATE"
 	VKEY=$(<"$WORK/authority/authority.vkey") JOIN=$(field authority link_key)@127.0.0.1:$PORT
 	next_port && DASHBOARD=127.0.0.1:$PORT
 	next_port && make_node hub occitanie --title 'Hub Exemple Occitanie' --commune 31555 \
@@ -112,7 +114,6 @@ record() {
 record_past() {
 	local name events=0
 	local -A acknowledged
-	late_clock >&2 || exit 1
 	export LATE_S=$(($(summary .past_clock) - EPOCHSECONDS))
 	for name in "${workshops[@]}"; do
 		start_node "$name" env "LD_PRELOAD=$LATE"
@@ -148,17 +149,29 @@ is_complete() {
 
 compare_indicators() {
 	local hub
-	local ask=(indicators I01 I02 I03t I03 --to "$(summary .closed)" --json)
+	local name ask=(indicators I01 I02 I03t I03 --to "$(summary .closed)" --json)
+	for name in "${workshops[@]}"; do exits 0 trac "$name" indicators send --yes; done
 	for hub in "${hubs[@]}"; do
-		wait_for 60 "$hub has the monthly totals" \
+		wait_for 60 "$hub has the totals" \
 			json_matches '.figures[].status == "exact"' trac "$hub" "${ask[@]}"
 		wait_for 60 "$hub holds all events" is_complete "$hub"
 		assert_json "[.figures[] | {(.id): .numerator}] | add == $(summary .indicators)" \
 			trac "$hub" "${ask[@]}"
 	done
-	say "3. The hubs come online, verify every event, and count the closed months. Both are exact:"
+	say "3. The hubs come online and verify every event. The workshops send their last totals."
+	say "   For the closed months, both hubs are exact:"
 	grouped "$(summary '.indicators | "   \(.I01) devices collected, \(.I02) refurbished, " +
 		"\(.I03t) handed over, \(.I03) to low-income households."')"
+}
+
+fix_public_count() {
+	local year
+	year=$(published_year)
+	wait_for 60 "the authority holds all events" is_complete authority
+	stop authority
+	start_node authority
+	wait_for 120 "the dashboard has the low-income count of $year" \
+		json_matches '.chosen.given > 0' visit "http://$DASHBOARD/figures.json?period=$year"
 }
 
 show_laptop() {
@@ -287,6 +300,7 @@ admit_members
 record_past
 record_recent
 compare_indicators
+fix_public_count
 show_laptop
 write_certificate
 write_receipt

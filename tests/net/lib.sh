@@ -384,9 +384,9 @@ set_date() {
 	export LATE_S=$(($(date -d "$1" +%s) - EPOCHSECONDS)) LD_PRELOAD=$LATE
 }
 
-# A workshop reports households on the first 3rd of a month after it has recorded them. A test that
-# needs them at a hub starts the workshop with start_before_report, records, and calls
-# report_households. The events must have dates in reported_month, or earlier.
+# A workshop sends totals of ten hand-overs on the first 3rd of a month after it has recorded them.
+# A test that needs all households at a hub calls report_households. For monthly totals, it starts
+# the workshop with start_before_report, and dates the events in reported_month or earlier.
 
 # Prints the month that workshops reported on the latest 3rd.
 reported_month() { date -u -d "$(date -u -d '2 days ago' +%Y-%m-01) -1 day" +%Y-%m; }
@@ -400,16 +400,35 @@ start_before_report() {
 	CLOCK[$1]="env LATE_S=$offset LD_PRELOAD=$LATE"
 	start "$1" env "LATE_S=$offset" "LD_PRELOAD=$LATE"
 }
-# report_households HUB WORKSHOP...: restarts the workshops with the true time, and waits until the
-# hub has their events and reports
+# report_households HUB WORKSHOP...: restarts the workshops with the true time, has them send all
+# that waits, and waits until the hub has their events and totals
 report_households() {
 	local name
 	for name in "${@:2}"; do
 		stop "$name"
 		unset "CLOCK[$name]"
 		start "$name"
+		trac "$name" indicators send --yes --quiet
 	done
 	wait_for 120 "$1 has all reports" has_reports "$@"
+}
+# publish_years HUB...: restarts all nodes that run on the next 10th, and waits until the authority
+# and those hubs have the public counts of that day
+publish_years() {
+	local name day conf names=()
+	day=$(date -u -d "$(date -u -d '9 days ago' +%Y-%m-10) +1 month" +%F)
+	for conf in "$WORK"/*/tracd.conf; do
+		name=$(basename "${conf%/*}")
+		if trac "$name" status &>/dev/null; then names+=("$name"); fi
+	done
+	for name in "${names[@]}"; do stop "$name"; done
+	set_date "$day 12:00 UTC"
+	for name in "${names[@]}"; do start "$name"; done
+	for name in authority "$@"; do
+		wait_for 60 "$name has the public counts" \
+			prints "^$(($(date -u -d "$day" '+%Y * 12 + %-m - 2')))$" \
+			private_sql "$name" "SELECT value FROM facts WHERE name = 'households-years'"
+	done
 }
 # has_reports HUB WORKSHOP...: true if the hub holds their logs, and no hand-over awaits its report
 # I15 needs the reports as I03 does, but is exact even if some recipient's situation is not stated.

@@ -11,6 +11,7 @@
 #include "cli/core/output/text.h"
 #include "proto/event/check.h"
 #include "proto/event/reflect.h"
+#include "proto/wire/unpack.h"
 
 static int add_absent(struct fields *event, const char *name, const char *value, struct fault *f)
 {
@@ -269,6 +270,17 @@ static int add_meaning(struct form *form, const struct statement *s, struct faul
 
 /* --- the event --- */
 
+/* Without a hub, a device can arrive before the news of its shipment. */
+static bool is_cut_off(const struct selection *a)
+{
+	struct fault ignored; /* Recording reports that tracd does not answer. */
+	Trac__Reply *r = client_ask_plain(a->context.home, TRAC__REQUEST__BODY_STATUS,
+					  TRAC__REPLY__BODY_STATUS, &ignored);
+	const bool is = r && r->status->links == 0 && r->status->members_size > 1;
+	unpack_free(r);
+	return is;
+}
+
 static int choose_kind(struct selection *a, struct form *form, const struct action_request *q,
 		       const struct fields *stated, struct fault *f)
 {
@@ -290,7 +302,7 @@ static int choose_kind(struct selection *a, struct form *form, const struct acti
 	const Trac__Event *recorded = selection_find_event(form, q->id);
 	if (recorded && recorded->body_case == kind->tag)
 		form->kind = kind;
-	if (recorded)
+	if (recorded || is_cut_off(a))
 		return 0;
 	return fault_set(f, FAULT_INPUT,
 			 "no shipment of %s is known here. If it came from another workshop, run: "

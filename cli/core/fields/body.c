@@ -166,10 +166,9 @@ const char *kindless_words(const Trac__Event *e)
 	if (e->hand_overs && e->hand_overs->all_read)
 		return _("all hubs can read this workshop's monthly totals of devices handed over");
 	if (e->hand_overs && e->hand_overs->has_keys)
-		return _("the authority lets the hubs read the monthly totals of a revoked workshop");
+		return _("the authority lets the hubs read the totals of a revoked workshop");
 	if (e->hand_overs)
-		return _("monthly totals of the devices handed over to recipients, which hubs can "
-			 "read");
+		return _("totals of the devices handed over to recipients, which hubs can read");
 	return _("a kind of event that this version does not know");
 }
 

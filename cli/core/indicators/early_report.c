@@ -34,7 +34,7 @@ static Trac__Reply *ask_again(const char *home, Trac__Reply *r, int pause_ms, st
 
 static bool is_counting(const Trac__Reply *r)
 {
-	return r && r->early_report->is_pending && !r->early_report->has_written_ms;
+	return r && r->early_report->is_counting;
 }
 
 static Trac__Reply *count(const char *home, bool sends, struct fault *f)
@@ -67,9 +67,5 @@ Trac__Reply *early_report_send(const char *home, struct fault *f)
 		r = ask_again(home, r, pause_ms, f);
 		waited_ms += pause_ms;
 	}
-	if (!r || r->early_report->has_written_ms)
-		return r;
-	unpack_free(r);
-	fault_set(f, FAULT_BUSY, "the report was interrupted. Repeat the command");
-	return NULL;
+	return r;
 }

@@ -32,8 +32,6 @@ static void read_log_size(const struct gap_list *list, const Trac__KnownHead *he
 		w->held = head->held;
 }
 
-/* A reply has the rows of I03 before those of I03xp, which also counts the hand-overs that await a
- * report. `awaited` receives all of those. */
 static void read_row(struct workshop_gaps *w, const struct shown *s, bool omits_devices)
 {
 	if (!strcmp(s->id, "I03")) {
@@ -41,8 +39,8 @@ static void read_row(struct workshop_gaps *w, const struct shown *s, bool omits_
 		w->withdrawn = s->withdrawn;
 	} else if (strcmp(s->id, "I03xp") != 0) {
 		w->is_incomplete |= s->status != FIGURE_EXACT && !omits_devices;
-	} else if (s->numerator > w->awaited + w->unspecified) {
-		w->unspecified = s->numerator - w->awaited;
+	} else {
+		w->unspecified = s->numerator - s->withdrawn;
 	}
 }
 
@@ -149,15 +147,12 @@ void gaps_append(struct buffer *out, uint64_t count, const char *format, bool fr
 void gaps_write(const struct workshop_gaps *w, bool french, struct buffer *out)
 {
 	gaps_append(out, w->overdue,
-		    dngettext("trac", "%s hand-over of a past month is not in a monthly report yet",
-			      "%s hand-overs of past months are not in a monthly report yet",
-			      w->overdue),
+		    dngettext("trac", "%s hand-over of a past month waits for a total",
+			      "%s hand-overs of past months wait for a total", w->overdue),
 		    french);
 	gaps_append(out, w->unspecified,
-		    dngettext("trac",
-			      "%s device handed over with no record of the type of recipient",
-			      "%s devices handed over with no record of the type of recipient",
-			      w->unspecified),
+		    dngettext("trac", "%s hand-over lacks a detail that I03 needs",
+			      "%s hand-overs lack a detail that I03 needs", w->unspecified),
 		    french);
 	gaps_append(out, w->withdrawn,
 		    dngettext("trac", "%s reported hand-over has since been undone or corrected",

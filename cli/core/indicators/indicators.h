@@ -33,7 +33,7 @@ struct shown {
 	enum figure_status status;
 	uint64_t unattributed; /* the hand-overs that it may lack */
 	uint64_t withdrawn;    /* part of the numerator that the value omits */
-	int64_t due_ms;        /* when the monthly reports that it lacks are due, or 0 */
+	int64_t due_ms;        /* when the totals that it lacks can be sent, or 0 */
 	bool is_unreported;    /* reports have arrived, and none had anything for it */
 };
 
@@ -167,9 +167,9 @@ Trac__Reply *indicators_recompute(const struct indicator_table *t, struct fault 
 struct workshop_gaps {
 	const Trac__MemberRow *row;
 	/* Numbers of hand-overs. */
-	uint64_t overdue;     /* of months whose reports are due, but in none of them */
-	uint64_t awaited;     /* of months whose reports are not due yet */
-	uint64_t unspecified; /* without a recorded situation */
+	uint64_t overdue;     /* of months that are over, but in no total */
+	uint64_t awaited;     /* of later months */
+	uint64_t unspecified; /* without a detail that I03 needs */
 	uint64_t withdrawn;   /* reported, but undone or corrected since */
 	uint64_t held, known; /* entries of its log */
 	unsigned silent_days; /* 0 unless it is silent */

@@ -53,7 +53,7 @@ const struct standalone_data standalone_shared[] = {
 const struct standalone_data standalone_kept[] = {
 	{ N_("Names of people"), N_("Beneficiaries, volunteers and private donors") },
 	{ N_("The details of households"),
-	  N_("Hubs receive monthly totals. A small or corrected total can reveal a household's situation") },
+	  N_("Hubs receive totals of at least ten hand-overs, which are not always anonymous") },
 	{ N_("Notes and photos"), N_("And your signing keys") },
 	{ 0 },
 };

@@ -34,6 +34,8 @@ struct sync {
 	/* owned, of each file: what its node lacks, and what a hub says there of our log */
 	struct span lacks[SHEETS_FILES_MAX + 1], word[SHEETS_FILES_MAX + 1];
 	bool sign, again, cosigns, shown;      /* shown: somebody looks on */
+	bool has_read;                         /* This node could open a sheet of another one. */
+	unsigned for_others;                   /* sheets that were made for other nodes */
 	struct sync_told result;
 	struct fault *fault;
 };
@@ -430,7 +432,9 @@ static int take_sheet(void *ctx, struct span sheet)
 	s->result.taken += got->entries;
 	s->result.came += got->files;
 	s->again |= got->again;
-	s->result.unread += got->foreign;
+	s->result.unread += got->foreign && !got->for_others;
+	s->for_others += got->for_others;
+	s->has_read |= !got->foreign && s->at < s->files;
 	if (got->has_lacks)
 		sync_keep(&s->lacks[s->at], &got->lacks);
 	if (got->has_request && s->at < s->files)
@@ -466,7 +470,7 @@ static int take_all(struct sync *s)
 	do {
 		before = s->result.taken;
 		s->again = false;
-		s->result.unread = s->result.count = 0;
+		s->result.unread = s->result.count = s->for_others = 0;
 		for (s->at = 0; s->at < s->files; s->at++) {
 			bool cut;
 			if (sheets_read(s->folder, s->name[s->at], take_sheet, s, &cut,
@@ -475,6 +479,9 @@ static int take_all(struct sync *s)
 			s->result.unread += cut;
 		}
 	} while (s->again && s->result.taken > before && ++pass < PASSES_MAX);
+	/* What was written before a node's admission is not for it, and that is no fault. */
+	if (!s->has_read && !s->result.asked)
+		s->result.unread += s->for_others;
 	if (s->result.taken > 0 && s->cosigns) {
 		struct progress p;
 		progress_start(&p, _("waiting for hubs to cosign the new events"), s->shown);

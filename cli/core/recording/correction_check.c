@@ -199,7 +199,7 @@ static int note_effect(struct check *k, bool is_restored, const struct life_inpu
 			return -1;
 		return k->other.line ? refuse_replaced(k->other.line, f) : 0;
 	}
-	if (!e->n_device || !event_lookup_key(e) || (!is_restored && !event_is_delivery_error(e)))
+	if (!e->n_device || !event_lookup_key(e) || (!is_restored && !event_cancels_hand_over(e)))
 		return 0;
 	snprintf(effect->device, sizeof effect->device, "%s", event_lookup_key(e));
 	effect->restores = is_restored && !by_replacement;

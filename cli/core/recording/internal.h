@@ -210,7 +210,10 @@ void claims_clear(struct lost_claims *lost);
  * met its request. */
 int requests_check_restored(const struct batch *b, const struct history *before,
 			    const struct history *after, struct fault *f);
-bool event_is_delivery_error(const Trac__Event *e);
+bool event_cancels_hand_over(const Trac__Event *e);
+/* Warns of a hand-over to a person whose device is in after-sales (replacement.c). */
+int replacement_judge(struct batch *b, unsigned position, const struct life *before,
+		      struct fault *f);
 /* Warns if a waiting event breaks a promise. `before` is its device until then, or NULL. */
 int requests_judge(struct batch *b, unsigned position, const struct life *before, struct fault *f);
 

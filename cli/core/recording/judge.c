@@ -143,7 +143,7 @@ static bool misses_indicator(const struct life *l, const struct life_input *inpu
 		if (l->line[declared.line].input != input || declared.declared_at >= 0)
 			continue;
 		declared.declared_at = 0;
-		return hand_over_is_fne(l, &declared, false)
+		return hand_over_is_fne(l, &declared)
 		       || hand_over_fne_gaps(hand_over_body(l, &declared), l->type);
 	}
 	return false;
@@ -351,6 +351,8 @@ static int hold_trial(struct trial *t, uint32_t limit, struct fault *f)
 		judge_status(t, l);
 		if (rc == 0 && t->position < b->count && !t->one->annex.keeps_request)
 			rc = requests_judge(b, t->position, l, f);
+		if (rc == 0 && t->position < b->count)
+			rc = replacement_judge(b, t->position, l, f);
 	}
 	history_clear(h);
 	return rc;

@@ -35,10 +35,10 @@ static bool names_device(const Trac__Event *e, const char *device)
 	return false;
 }
 
-bool event_is_delivery_error(const Trac__Event *e)
+bool event_cancels_hand_over(const Trac__Event *e)
 {
 	return e->body_case == TRAC__EVENT__BODY_RETURNED
-	       && e->returned->reason == TRAC__RETURN_REASON__DELIVERY_ERROR;
+	       && hand_over_status_after(e->returned) == HAND_OVER_ERROR;
 }
 
 /* --- promises --- */
@@ -187,7 +187,7 @@ static bool is_met(const struct batch *b, const struct life *before, const struc
 	if (r->last.state != REQUEST_MET || (before && life_is_meant(before, r->device)))
 		return false;
 	for (unsigned i = 0; i < b->count; i++) {
-		if (event_is_delivery_error(batch_event(b, i))
+		if (event_cancels_hand_over(batch_event(b, i))
 		    && names_device(batch_event(b, i), r->device))
 			return false;
 	}

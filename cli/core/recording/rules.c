@@ -47,6 +47,7 @@ static const struct {
 	[WARNING_RESERVED] = { "reserved", CONTRADICTION, "record unreserved" },
 	[WARNING_REQUEST_MET] = { "request_met", CONTRADICTION, NULL },
 	[WARNING_REQUEST_TAKEN] = { "request_taken", CONTRADICTION, NULL },
+	[WARNING_MAY_REPLACE] = { "may_replace", CONTRADICTION, NULL },
 	[WARNING_UNKNOWN_REQUEST] = { "unknown_request", CONTRADICTION, NULL },
 	[WARNING_NOT_REFURBISHED] = { "not_refurbished", NOTICE, NULL },
 	[WARNING_OVER_VALUE_LIMIT] = { "over_value_limit", NOTICE, NULL },

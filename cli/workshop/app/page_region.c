@@ -316,7 +316,7 @@ static void write_situation(struct visit *v, const struct workshop *w)
 	if (w->is_silent)
 		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_WARN, "", _("Silent")));
 	else if (number_in(w->row, "overdue"))
-		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_WARN, "", _("Totals overdue")));
+		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_PLAIN, "", _("Totals waiting")));
 	else if (!left)
 		html(v, "%s", ui_badge(UI_OK, "", _("Up to date")));
 }
@@ -480,7 +480,7 @@ static void write_months(struct visit *v, const struct region *r)
 	ui_card_begin(v, _("Month by month"), "");
 	if (r->due_ms) {
 		html(v, "<p>");
-		html(v, _("The missing totals of households are due by %s."),
+		html(v, _("The missing totals can all be sent on %s at the earliest."),
 		     date_text(r->due_ms, 0, v->page.french, day));
 		html(v, "</p>\n");
 	}

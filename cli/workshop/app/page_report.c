@@ -349,6 +349,9 @@ static void write_head(struct visit *v, const struct report *r)
 		write_format(actions, "%s ",
 			     link_to(r, "add", "", _("Add training or satisfaction…")));
 	write_format(actions, download, "", "workbook", query, ICON("download"), _("Spreadsheet"));
+	if (r->is_hub)
+		write_format(actions, download, "", "public", query, ICON("download"),
+			     _("PDF for the public"));
 	write_format(actions, download, "primary", "pdf", query, ICON("file-earmark-check"),
 		     _("Create the signed PDF"));
 	ui_head(v, _("Activity report"), r->comparison, text_end(actions));
@@ -360,8 +363,12 @@ static int write_page(struct visit *v, const struct report *r, struct fault *f)
 	write_head(v, r);
 	if (write_filter(v, r, f) < 0)
 		return -1;
+	if (r->confidential)
+		html(v, "<div class=\"note\"><p>%s</p></div>\n", r->confidential);
 	write_figures(v, &r->table[REPORT_FIGURES]);
 	write_gaps(v, r);
+	if (r->table[REPORT_WORKSHOPS].rows)
+		write_card(v, &r->table[REPORT_WORKSHOPS], "", "");
 	if (r->table[REPORT_STOCK].rows)
 		write_card(v, &r->table[REPORT_STOCK], "", "");
 	write_money(v, r);
@@ -380,7 +387,7 @@ static int write_page(struct visit *v, const struct report *r, struct fault *f)
 
 static int write_file(struct visit *v, const struct report *r, struct fault *f)
 {
-	const bool is_pdf = !strcmp(v->rest, "pdf");
+	const bool is_pdf = strcmp(v->rest, "workbook") != 0;
 	char from[MONTH_SIZE], to[MONTH_SIZE];
 	if ((is_pdf ? report_pdf(v->web->c->home, r, &v->out, f) : report_book(r, &v->out, f)) < 0)
 		return -1;
@@ -402,15 +409,17 @@ static int web_report(struct visit *v, struct fault *f)
 	if (!strcmp(v->rest, "agreement") || !strcmp(visit_arg(v, "of"), NEW_AGREEMENT))
 		return report_show_agreement(v, &scope, f);
 	const bool is_adding = !strcmp(v->rest, "add");
-	scope.is_for_others = !strcmp(v->rest, "pdf") || !strcmp(v->rest, "workbook");
-	if (*v->rest && !is_adding && !scope.is_for_others)
+	scope.is_public = !strcmp(v->rest, "public");
+	const bool is_file = scope.is_public || !strcmp(v->rest, "pdf")
+			     || !strcmp(v->rest, "workbook");
+	if (*v->rest && !is_adding && !is_file)
 		return fault_set(f, FAULT_ABSENT, "there is no page at this address");
 	struct report *r = report_make(v->web->c->home, &scope, v->page.french, f);
 	if (!r)
 		return -1;
-	const int rc = is_adding             ? report_show_add(v, &scope, &r->gaps, f)
-		       : scope.is_for_others ? write_file(v, r, f)
-					     : write_page(v, r, f);
+	const int rc = is_adding ? report_show_add(v, &scope, &r->gaps, f)
+		       : is_file ? write_file(v, r, f)
+				 : write_page(v, r, f);
 	report_destroy(r);
 	return rc;
 }

@@ -46,6 +46,8 @@ static void print_sentences(struct context *c, const char *title, const struct b
 static int print(struct context *c, const struct report *r, struct fault *f)
 {
 	fprintf(c->out, "%s · %s\n", safe(r->subject), r->period);
+	if (r->confidential)
+		wrap_print(c->out, r->confidential, 0, 0);
 	for (unsigned i = 0; i < REPORT_TABLES; i++) {
 		if (print_table(c, &r->table[i], f) < 0)
 			return -1;
@@ -65,7 +67,8 @@ static int write_file(struct context *c, const struct report *r, const char *pat
 	if (rc == 0)
 		rc = client_check_operation(f);
 	if (rc == 0)
-		rc = file_write(path, (struct span){ b.data, b.used }, 0644, FILE_REPLACE, f);
+		rc = file_write(path, (struct span){ b.data, b.used },
+				r->confidential ? 0600 : 0644, FILE_REPLACE, f);
 	buffer_clear(&b);
 	if (rc == 0 && !c->json && !c->quiet)
 		wrap_format(c->err,
@@ -97,12 +100,12 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct report_scope scope;
 	if (report_scope_read(&scope, &typed, f) < 0 || save_terms(c, a, &scope, f) < 0)
 		return -1;
-	scope.is_for_others = pdf || book;
+	scope.is_public = given(a, "public");
 	struct report *r = report_make(c->home, &scope, c->french, f);
 	int rc = !r || write_file(c, r, pdf, true, f) < 0 ? -1 : write_file(c, r, book, false, f);
 	if (rc == 0 && c->json)
 		rc = json_print(c->out, report_json(r), f);
-	else if (rc == 0 && !scope.is_for_others)
+	else if (rc == 0 && !pdf && !book)
 		rc = print(c, r, f);
 	report_destroy(r);
 	return rc;
@@ -118,6 +121,8 @@ static const struct option_row option[] = {
 	{ "region", 0, "R", false, N_("on a hub: count only workshops in this region") },
 	{ "department", 0, "D", false, N_("on a hub: count only workshops in these départements") },
 	{ "member", 0, "NAME", false, N_("on a hub: count only the activity of this member") },
+	{ "public", 0, NULL, false,
+	  N_("on a hub: give the numbers of the open data, which anybody may read") },
 	{ "pdf", 0, "FILE", false, N_("write the report as a signed PDF") },
 	{ "workbook", 0, "FILE", false, N_("write the report as a workbook (.xlsx)") },
 	{ "budget", 0, "EUROS", false,
@@ -136,7 +141,8 @@ const struct verb verb_report = {
 	.manual = N_(
 		"Reports a period with the numbers of trac indicators, and compares it with\n"
 		"the same months one year earlier. A workshop reports its own activity. A hub\n"
-		"reports the network, and its files hide what its open data hides.\n\n"
+		"reports the network, with one line for each workshop. That report is\n"
+		"confidential, unless you add --public.\n\n"
 		"A device belongs to the agreement under which it was received. Costs before\n"
 		"tax and costs with tax are never added up or converted.\n\n"
 		"Example:\n"
@@ -145,7 +151,8 @@ const struct verb verb_report = {
 		" \"figures\", \"stock\", \"balance\":\n"
 		"   [{\"id\", \"unit\", \"period\": VALUE, \"earlier\": VALUE}],\n"
 		" \"costs\": [{\"id\", \"unit\", \"before_tax\": VALUE, \"with_tax\": VALUE}],\n"
-		" \"months\", and \"communes\" or \"departments\": [{\"id\", \"unit\", \"given\": VALUE,\n"
+		" \"confidential\": bool,\n"
+		" \"months\", \"workshops\", and \"communes\" or \"departments\": [{\"id\", \"unit\", \"given\": VALUE,\n"
 		"   \"low_income\": VALUE, \"given_earlier\": VALUE}],\n"
 		" \"prescribers\": [{\"id\", \"unit\", \"name\", \"requests_met\": VALUE}]}\n"
 		"VALUE: {\"value\": string or null,\n"

@@ -15,13 +15,13 @@ struct publishing {
 	/* months are year * 12 + month - 1: those of all years that are published in part */
 	unsigned first, months;
 	unsigned places;
-	char place[PUBLISH_PLACES_MAX][4];  /* "": not known */
-	uint8_t order[PUBLISH_PLACES_MAX];  /* of place, by their codes */
-	uint64_t *value;                    /* owned; of a number, month and place */
-	struct backlog backlog;             /* owned */
-	bool omits_devices;                 /* some have too many events to be counted */
-	struct households households, late; /* up to the month `told` */
-	unsigned told, told_count, told_room, reporting_count, reporting_room;
+	char place[PUBLISH_PLACES_MAX][4]; /* "": not known */
+	uint8_t order[PUBLISH_PLACES_MAX]; /* of place, by their codes */
+	uint64_t *value;                   /* owned; of a number, month and place */
+	struct backlog backlog;            /* owned */
+	bool omits_devices;                /* some have too many events to be counted */
+	struct published_tables tables;    /* as they were when it was counted */
+	unsigned told_count, told_room, reporting_count, reporting_room;
 	struct household_told *household; /* owned, like the next */
 	struct reporting_in {
 		uint16_t first, last;
@@ -34,6 +34,7 @@ struct publishing {
 struct published_line {
 	const struct publishing *all;
 	unsigned from, to; /* months, included */
+	bool is_quarter;
 	char first[11], last[11];
 	char period[16];          /* "2026-03", "2026-T1", "2026" or "2026-01/2026-06" */
 	const char *level, *name; /* of the place */

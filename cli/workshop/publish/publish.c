@@ -105,14 +105,10 @@ static int period_read(struct folder *w, const struct publish_request *q, struct
 /* What was told of households at that time. */
 static int households_at(struct publishing *p, const Trac__HorizonReply *r, struct fault *f)
 {
-	const struct span kept = { r->households.data, r->households.len };
-	const struct span late = { r->late.data, r->late.len };
 	struct civil when;
 	if (civil_read("counted", p->counted, &when, f) < 0)
 		return -1;
-	const unsigned last = households_last(civil_to_ms(&when));
-	if ((r->has_households && households_read(kept, last, &p->households) < 0) ||
-	    (r->has_late && households_read(late, last, &p->late) < 0))
+	if (published_tables_read(r, households_last(civil_to_ms(&when)), &p->tables) < 0)
 		return fault_set(f, FAULT_UNPROVED, "this node's stored counts of devices given to "
 						    "households are damaged. Run trac store check");
 	return 0;

@@ -86,7 +86,7 @@ static const struct about {
 	  "^(pays|region|departement|inconnu)$", "departement" },
 	{ "territoire_code", "string", "Code du territoire",
 	  "Code INSEE du département : celui du "
-	  "bénéficiaire pour ce qui est remis, sinon celui de l'atelier ; R76 : la région 76 ; FR : tout le réseau ; "
+	  "bénéficiaire pour les ménages modestes, sinon celui de l'atelier ; R76 : la région 76 ; FR : tout le réseau ; "
 	  "ND : non renseigné.",
 	  CODE_FORM, "31" },
 	{ "territoire_nom", "string", "Territoire", "Nom du territoire.", NULL, "Haute-Garonne" },
@@ -158,9 +158,9 @@ static const char *place_text(const struct published *of)
 	if (of == &published_figure[PUBLISHED_DATA_LEFT])
 		return "Seulement pour tout le réseau.";
 	if (of < published_figure + HOUSEHOLD_NUMBERS)
-		return "Par région du bénéficiaire et par mois, ou par département et par trimestre ; vide : "
-		       "pas publié ainsi, ou pas encore ; secret : masqué par le secret statistique.";
-	return of->by_household ? "Par département du bénéficiaire." : "Par département de l'atelier.";
+		return "Par territoire du bénéficiaire, pour les années terminées ; vide : pas publié "
+		       "ainsi, ou pas encore ; secret : masqué par le secret statistique.";
+	return "Par département de l'atelier.";
 }
 
 /* The French definition of a column, as the page /data/ gives it. */
@@ -404,8 +404,8 @@ int publish_book(const struct publishing *p, struct buffer *out, struct fault *f
 static const char head[] =
 	"# Reconditionnement informatique solidaire\n\n"
 	"Appareils collectés, reconditionnés et remis par les ateliers du réseau %s,\n"
-	"de %s à %s, par mois, par trimestre et par territoire. Un appareil remis compte dans le\n"
-	"territoire de son bénéficiaire. Les autres chiffres comptent dans celui de l'atelier.\n\n"
+	"de %s à %s, par mois, par trimestre et par territoire. Les ménages modestes comptent\n"
+	"dans le territoire où ils habitent. Les autres chiffres comptent dans celui de l'atelier.\n\n"
 	"- Source : les journaux signés des ateliers, arrêtés au %.10s.\n"
 	"- Licence : Licence Ouverte 2.0 (Etalab). Citez la source et la date.\n"
 	"- Les ateliers déclarent parfois avec retard : une prochaine publication peut corriger les mois\n"
@@ -431,27 +431,19 @@ static const char head[] =
 	"| secret, avec une case vide | le chiffre n'est jamais publié à ce niveau |\n\n"
 	"Quelle que soit sa valeur, la colonne partis_avec_donnees n'est publiée que pour tout le\n"
 	"réseau : elle a le statut secret dans tous les autres territoires. De même, les chiffres des\n"
-	"ménages modestes d'un département ne sont jamais publiés par mois.\n\n"
-	"Le 3 du mois qui suit une remise, l'atelier déclare le département et le public du bénéficiaire.\n"
-	"La colonne " UNATTRIBUTED_NAME " compte les remises qui attendent cette déclaration.\n"
-	"Un chiffre est un minimum si de telles remises peuvent s'y ajouter, ou si un atelier du\n"
-	"territoire n'a rien enregistré depuis plus de 31 jours. Le nombre de ménages modestes est aussi\n"
-	"un minimum si la situation d'un bénéficiaire n'est pas renseignée.\n\n";
+	"ménages modestes ne sont publiés que pour les années terminées, à partir du 10 janvier.\n\n"
+	"Les ateliers déclarent le public des bénéficiaires par totaux d'au moins dix remises. La colonne\n"
+	UNATTRIBUTED_NAME " compte les remises qui attendent un tel total. Un chiffre est un\n"
+	"minimum si un atelier du territoire n'a rien enregistré depuis plus de 31 jours.\n\n";
 
 static const char secrecy[] =
-	"## Chiffres masqués\n\n"
-	"Les trois colonnes sur les ménages modestes (remis_menages_modestes, menages_modestes_confirmes\n"
-	"et menages_modestes_effaces) sont masquées ensemble, pour que personne ne puisse être reconnu :\n\n"
-	"- quand moins de %u appareils ont été remis à des ménages modestes ;\n"
-	"- quand presque tous les appareils ont été remis à des ménages modestes ;\n"
-	"- quand elles permettraient de calculer un autre chiffre masqué.\n\n"
-	"Ces chiffres sont publiés le 10 du mois suivant : par mois pour le réseau et les régions, par\n"
-	"trimestre pour les départements. Les remises déclarées en retard ne sont ajoutées que lorsqu'elles\n"
-	"sont assez nombreuses. Les pages publiques du hub affichent les mêmes chiffres.\n\n"
-	"Le total du réseau est protégé lui aussi. Il est masqué quand il est petit. Quand presque tous\n"
-	"les bénéficiaires sont modestes, il est remplacé par un minimum arrondi (statut at_least).\n\n"
-	"Une fois l'année terminée, son total comprend aussi un compte arrondi de ce que ses mois et\n"
-	"trimestres secrets omettaient. Il peut donc dépasser leur somme.\n\n";
+	"## Chiffres arrondis ou masqués\n\n"
+	"La colonne remis_menages_modestes est l'indicateur I03 de France Numérique Ensemble (FNE). Pour\n"
+	"que personne ne puisse être reconnu, ce chiffre et ses deux parts (menages_modestes_confirmes et\n"
+	"menages_modestes_effaces) sont arrondis vers le bas à un multiple de %u, et masqués quand ils\n"
+	"sont petits. Ce sont donc toujours des minimums.\n\n"
+	"Les remises déclarées en retard sont ajoutées le 10 d'un mois, quand elles sont assez nombreuses.\n"
+	"Les pages publiques du hub affichent les mêmes chiffres.\n\n";
 
 static const char tail[] =
 	"\n"
@@ -462,8 +454,7 @@ static const char tail[] =
 	"Tout nœud du réseau qui a les journaux peut recalculer les chiffres :\n\n"
 	"    trac indicators --at .\n\n"
 	"Avec la même version de trac, le hub qui a publié ce dossier peut le recréer à l'identique, en\n"
-	"ajoutant --publish AUTRE-DOSSIER. Un autre hub obtient les mêmes chiffres, sauf s'il était coupé\n"
-	"des autres hubs le jour où il a compté les ménages modestes.\n\n"
+	"ajoutant --publish AUTRE-DOSSIER. Un autre hub obtient les mêmes chiffres.\n\n"
 	"## In English\n\n"
 	"Computers collected, refurbished and handed over by the workshops of a network, by month and\n"
 	"département. Numbers that are \"secret\" are hidden by statistical secrecy. The columns\n"

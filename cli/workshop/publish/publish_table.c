@@ -16,17 +16,15 @@
 #include "proto/wire/unpack.h"
 
 #define YEARS_MAX 30
-/* After the published numbers, the table has the hand-overs without a recorded situation, and those
- * without a département. The latter are listed under the place of their workshop. */
-enum { UNSPECIFIED = PUBLISHED_COUNT, UNPLACED, TABLE_NUMBERS };
+/* After the published numbers, the table has the hand-overs by the recipient's place. */
+enum { RECEIVED = PUBLISHED_COUNT, TABLE_NUMBERS };
 
 void publish_clear(struct publishing *p)
 {
 	free(p->value);
 	free(p->household);
 	free(p->reporting);
-	households_clear(&p->households);
-	households_clear(&p->late);
+	published_tables_clear(&p->tables);
 	backlog_clear(&p->backlog);
 }
 
@@ -78,11 +76,13 @@ static int value_add(struct publishing *p, unsigned number, unsigned month, cons
 	return 0;
 }
 
-/* The place of a group such as "2026-03|31"; NULL: it is none. */
+/* Reads a group such as "2026-03|31" or "2026|31". A year is stored as its December. Returns the
+ * place, or NULL. */
 static const char *group_place(const Trac__Figure *figure, unsigned *month)
 {
 	unsigned year;
-	if (!figure->group || sscanf(figure->group, "%4u-%2u", &year, month) != 2)
+	*month = 12;
+	if (!figure->group || sscanf(figure->group, "%4u-%2u", &year, month) < 1)
 		return NULL;
 	*month += year * 12 - 1;
 	const char *place = strchr(figure->group, GROUP_SEPARATOR);
@@ -91,20 +91,27 @@ static const char *group_place(const Trac__Figure *figure, unsigned *month)
 
 static const char *number_id(unsigned number)
 {
-	return number == UNSPECIFIED ? "I03xp" : published_figure[number].id;
+	return published_figure[number == RECEIVED ? PUBLISHED_GIVEN : number].id;
 }
 
-static int numbers_take(struct publishing *p, const Trac__IndicatorReply *r, struct fault *f)
+static bool is_by_household(unsigned number)
+{
+	return number == RECEIVED || published_figure[number].by_household;
+}
+
+static int numbers_take(struct publishing *p, const Trac__IndicatorReply *r, bool by_household,
+			struct fault *f)
 {
 	unsigned month, number;
 	for (size_t i = 0; i < r->n_figure; i++) {
 		const Trac__Figure *one = r->figure[i];
 		const char *code = group_place(one, &month);
-		for (number = 0; number <= UNSPECIFIED; number++) {
-			if (one->id && !strcmp(number_id(number), one->id))
+		for (number = 0; number < TABLE_NUMBERS; number++) {
+			if (one->id && !strcmp(number_id(number), one->id)
+			    && is_by_household(number) == by_household)
 				break;
 		}
-		if (!code || number > UNSPECIFIED || month < p->first ||
+		if (!code || number == TABLE_NUMBERS || month < p->first ||
 		    month >= p->first + p->months)
 			continue;
 		if (value_add(p, number, month, code, one->numerator, f) < 0)
@@ -137,52 +144,19 @@ static int numbers_ask(const char *home, struct publishing *p, unsigned first, b
 	char from[8], to[8], *name[TABLE_NUMBERS];
 	month_name(first, from);
 	month_name(first + 11, to);
-	for (unsigned i = 0; i < PUBLISHED_COUNT; i++) {
-		if (published_figure[i].by_household == by_household)
-			name[q.n_figure++] = (char *)published_figure[i].id;
+	for (unsigned i = 0; i < TABLE_NUMBERS; i++) {
+		if (is_by_household(i) == by_household)
+			name[q.n_figure++] = (char *)number_id(i);
 	}
-	if (by_household)
-		name[q.n_figure++] = (char *)number_id(UNSPECIFIED);
 	q.figure = name;
 	q.from = from;
 	q.to = to;
-	q.by = TRAC__GROUP_BY__BY_MONTH;
+	q.by = by_household ? TRAC__GROUP_BY__BY_YEAR : TRAC__GROUP_BY__BY_MONTH;
 	q.n_then_by = 1;
 	q.then_by = &place;
 	Trac__Reply *r = figures_take(home, p, &q, f);
 	const int rc = r && backlog_take(p, r->indicators, f) == 0 ?
-		numbers_take(p, r->indicators, f) : -1;
-	unpack_free(r);
-	return rc;
-}
-
-/* If a month has reported hand-overs without a département, asks where their workshops are. */
-static int unplaced_ask(const char *home, struct publishing *p, unsigned month, struct fault *f)
-{
-	Trac__IndicatorRequest q = TRAC__INDICATOR_REQUEST__INIT;
-	Trac__GroupBy destination = TRAC__GROUP_BY__BY_DESTINATION;
-	const struct backlog_scope scope = { .from = month, .to = month };
-	const int nowhere = place_find(p, "");
-	char name[8], code[4], *id = (char *)published_figure[PUBLISHED_GIVEN].id;
-	if (nowhere < 0 || *value_at(p, PUBLISHED_GIVEN, month, (unsigned)nowhere) <=
-			   backlog_select(&p->backlog, &scope).unattributed)
-		return 0;
-	month_name(month, name);
-	q.n_figure = q.n_then_by = 1;
-	q.figure = &id;
-	q.from = q.to = name;
-	q.by = TRAC__GROUP_BY__BY_DEPARTMENT;
-	q.then_by = &destination;
-	Trac__Reply *r = figures_take(home, p, &q, f);
-	int rc = r ? 0 : -1;
-	for (size_t i = 0; rc == 0 && i < r->indicators->n_figure; i++) {
-		const Trac__Figure *one = r->indicators->figure[i];
-		const char *end = one->group ? strchr(one->group, GROUP_SEPARATOR) : NULL;
-		if (!end || end[1] || !one->numerator)
-			continue;
-		snprintf(code, sizeof code, "%.*s", (int)(end - one->group), one->group);
-		rc = value_add(p, UNPLACED, month, code, one->numerator, f);
-	}
+		numbers_take(p, r->indicators, by_household, f) : -1;
 	unpack_free(r);
 	return rc;
 }
@@ -192,45 +166,25 @@ static int unplaced_ask(const char *home, struct publishing *p, unsigned month, 
 static void household_take(void *ctx, const struct household_told *t)
 {
 	struct publishing *p = ctx;
-	if (ARRAY_MORE(p->household, p->told_count, p->told_room))
-		p->household[p->told_count++] = *t;
-	else
-		p->households.failed = true;
+	(void)ARRAY_MORE(p->household, p->told_count, p->told_room);
+	p->household[p->told_count++] = *t;
 }
 
-/* What the node has told, or would tell now if it has told nothing yet. */
-static int households_find(struct publishing *p, struct fault *f)
+static void households_find(struct publishing *p)
 {
 	struct households now = { .count = 0 };
-	struct civil when;
-	if (civil_read("counted", p->counted, &when, f) < 0)
-		return -1;
-	p->told = households_last(civil_to_ms(&when));
-	for (unsigned i = 0; i < p->months * p->places; i++) {
-		const unsigned month = p->first + i / p->places, place = i % p->places;
+	for (unsigned i = 0; i < p->months / 12 * p->places; i++) {
+		const unsigned month = p->first + i / p->places * 12 + 11, place = i % p->places;
 		struct household_row r = { .month = (uint16_t)month };
 		memcpy(r.place, p->place[place], sizeof r.place);
-		r.given = (uint32_t)*value_at(p, PUBLISHED_GIVEN, month, place);
+		r.given = (uint32_t)*value_at(p, RECEIVED, month, place);
 		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
 			r.of[k] = (uint32_t)*value_at(p, k, month, place);
-		if (r.given)
-			households_add(&now, &r);
+		households_add(&now, &r);
 	}
 	households_omit_unattributed(&now, &p->backlog);
-	if (p->households.count == 0) {
-		households_keep(&p->households, &now, p->told, p->threshold);
-		p->late.until = (uint16_t)p->told;
-	} else if (p->households.until < p->told) {
-		p->told = p->households.until;
-	}
-	if (p->late.until > p->told)
-		p->late.until = (uint16_t)p->told;
-	p->households.failed = p->households.failed || now.failed;
-	households_tell(&p->households, p->told, p->threshold, household_take, p);
-	households_tell_late(&p->households, &now, p->told, household_take, p);
-	remainders_tell(&p->households, &p->late, &now, p->threshold, household_take, p);
+	years_tell(&p->tables, &now, p->threshold, household_take, p);
 	households_clear(&now);
-	return p->households.failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
 }
 
 /* --- the periods --- */
@@ -327,10 +281,6 @@ static int numbers_read(const char *home, struct publishing *p, struct fault *f)
 		if (numbers_ask(home, p, p->first + i / 2 * 12, i % 2, f) < 0)
 			return -1;
 	}
-	for (unsigned month = p->first; month < p->first + p->months; month++) {
-		if (unplaced_ask(home, p, month, f) < 0)
-			return -1;
-	}
 	for (unsigned i = 0; i < p->places; i++) {
 		unsigned at = i;
 		for (; at > 0 && strcmp(p->place[p->order[at - 1]], p->place[i]) > 0; at--)
@@ -354,8 +304,9 @@ int publish_table(const char *home, bool shows_progress, struct publishing *p, s
 			  sizeof *p->value);
 	if (!p->value)
 		return fault_set(f, FAULT_IO, "not enough memory");
-	if (numbers_read(home, p, f) < 0 || households_find(p, f) < 0)
+	if (numbers_read(home, p, f) < 0)
 		return -1;
+	households_find(p);
 	progress_start(&w.bar, _("months"), shows_progress);
 	const int rc = periods_visit(p, reporting_ask, &w);
 	progress_end(&w.bar);
@@ -364,30 +315,36 @@ int publish_table(const char *home, bool shows_progress, struct publishing *p, s
 
 /* --- lines --- */
 
-/* Sums the published numbers of the period. The sum is 0 if it is withheld, or if it lies within
- * one year and one of its months is not published yet. */
-static void household_sum(const struct published_line *line, unsigned number,
+/* Sums the published counts of that length, in months, that lie in the period. Returns false if the
+ * period has none in any place. */
+static bool household_sum(const struct published_line *line, unsigned number, unsigned months,
 			  struct public_number *out)
 {
 	const struct publishing *p = line->all;
-	const bool by_quarter = !strcmp(line->level, "departement");
-	const char *place = out->place;
-	if (line->from / 12 == line->to / 12 &&
-	    (line->to > p->told || (by_quarter && (line->from % 3 != 0 || line->to % 3 != 2))))
-		return;
+	bool has_any = false;
 	for (unsigned i = 0; i < p->told_count; i++) {
 		const struct household_told *t = &p->household[i];
-		if (t->month < line->from || t->month + t->months - 1u > line->to ||
-		    strcmp(t->place, place) != 0 ||
-		    (t->months < 12 && (t->months == 3) != by_quarter))
+		if (t->months != months || t->month < line->from || t->month + months - 1 > line->to)
 			continue;
-		out->is_secret |= t->secret;
-		out->is_partial |= t->late;
-		out->withdrawn += t->withdrawn;
-		out->counted += t->of[number];
+		has_any = true;
+		out->counted += strcmp(t->place, out->place) ? 0 : t->of[number];
 	}
-	if (public_number_is_withheld(out))
-		out->counted = 0;
+	return has_any;
+}
+
+/* A period without a published year has only what releases up to 1.6.0 published of it. */
+static void household_count(const struct published_line *line, unsigned number,
+			    struct public_number *out)
+{
+	const unsigned part = strcmp(line->level, "departement") ? 1 : 3;
+	out->is_secret = household_sum(line, number, 12, out)
+			 || household_sum(line, number, part, out);
+}
+
+/* Returns true if the period is a year, or the part of one that has passed. */
+static bool is_year(const struct published_line *line)
+{
+	return !line->is_quarter && line->to > line->from && line->from % 12 == 0;
 }
 
 /* Whether a département is in the place of the line. */
@@ -415,24 +372,21 @@ int64_t published_value(const struct published_line *line, unsigned column,
 {
 	const unsigned number = figure_column[column].number;
 	struct public_number n = {
-		.basis = number < HOUSEHOLD_NUMBERS ? BASIS_HOUSEHOLDS :
-			 published_figure[number].by_household ? BASIS_RECIPIENT : BASIS_WORKSHOP,
+		.is_of_households = number < HOUSEHOLD_NUMBERS,
 		.from = line->from, .to = line->to, .is_partial = line->all->omits_devices,
 		.place = strcmp(line->code, "ND") ? line->code : "",
-		.has_unplaced = places_sum(line, UNPLACED) > 0,
 	};
 	/* whoever wants data knows where to look for them otherwise */
 	if (number == PUBLISHED_DATA_LEFT && strcmp(line->code, "FR") != 0) {
 		*status = FIGURE_SECRET;
 		return PUBLISHED_NEVER;
 	}
-	if (n.basis == BASIS_HOUSEHOLDS)
-		household_sum(line, number, &n);
+	if (n.is_of_households)
+		household_count(line, number, &n);
 	else
 		n.counted = places_sum(line, number);
-	n.is_partial |= n.basis == BASIS_HOUSEHOLDS && places_sum(line, UNSPECIFIED) > 0;
-	const struct qualified q = public_number_qualify(&n, &line->all->backlog, line->all->told);
-	*status = q.status;
+	const struct qualified q = public_number_qualify(&n, &line->all->backlog);
+	*status = n.is_of_households && !n.is_secret && !is_year(line) ? FIGURE_SECRET : q.status;
 	if (q.status == FIGURE_EXACT || q.status == FIGURE_AT_LEAST)
 		return (int64_t)q.number;
 	return n.is_secret ? PUBLISHED_SECRET : PUBLISHED_NEVER;
@@ -521,7 +475,7 @@ static int period_lines(void *ctx, unsigned from, unsigned to, bool quarter)
 {
 	const struct lines *w = ctx;
 	const struct publishing *p = w->p;
-	struct published_line line = { .all = p, .from = from, .to = to };
+	struct published_line line = { .all = p, .from = from, .to = to, .is_quarter = quarter };
 	name_period(&line, quarter);
 	for (unsigned i = 0; i < p->places; i++) {
 		const char *code = p->place[p->order[i]];

@@ -71,6 +71,8 @@ int report_book(const struct report *r, struct buffer *out, struct fault *f)
 	}
 	book_table(b, _("Scope and method"), about);
 	book_row(b, (const char *[]){ _("Period"), r->period });
+	if (r->confidential)
+		book_row(b, (const char *[]){ _("Readers"), r->confidential });
 	add_sentences(b, _("Missing data"), &r->gaps);
 	add_sentences(b, _("How the numbers are counted"), &r->method);
 	for (const struct report_table *t = r->table; t < r->table + REPORT_TABLES; t++) {

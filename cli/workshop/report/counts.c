@@ -79,7 +79,7 @@ int counts_ask(struct report_counts *n, const char *home, struct report *r, stru
 					       "I03n", "I16",  "I18",  "I25",  "I30",
 					       "I30t", "I03q", "I12s", "I24p", "I21",
 					       "I21k", "I32",  "I33",  NULL };
-	static const char *const optional[] = { "I01", "I02", "I03t", "I12s",
+	static const char *const optional[] = { "I01", "I02", "I03t", "I03", "I12s",
 						"I16", "I30", "I30t", NULL };
 	static const char *const given[] = { "I03t", "I03", "I03xp", NULL };
 	static const char *const moved[] = { "I32", "I33", NULL };
@@ -109,7 +109,7 @@ int counts_ask(struct report_counts *n, const char *home, struct report *r, stru
 		if (!n->movements[i] || (r->is_hub && !n->workshops[i]))
 			return -1;
 	}
-	if (r->is_hub && s.is_for_others) {
+	if (r->is_hub && s.is_public) {
 		n->published = publish_compute(home, s.from - 12, s.to, f);
 		return n->published ? 0 : -1;
 	}

@@ -285,11 +285,17 @@ static int write_pages(const struct report *r, const struct author *s, const str
 	}
 	put_head(pdf, s, &code);
 	put_scope(pdf, r);
+	if (r->confidential) {
+		pdf_write(pdf, &(struct pdf_style){ .size = 10, .is_bold = true }, PDF_MARGIN,
+			  PDF_WIDTH, r->confidential);
+		pdf_move(pdf, pdf_y(pdf) + PADDING);
+	}
 	put_headlines(pdf, &r->table[REPORT_FIGURES]);
 	put_wide_table(pdf, &r->table[REPORT_FIGURES], true);
 	put_money(pdf, &r->table[REPORT_COSTS], &r->table[REPORT_BALANCE]);
 	put_sentences(pdf, _("Missing data"), &r->gaps);
 	put_verify(pdf, s);
+	put_wide_table(pdf, &r->table[REPORT_WORKSHOPS], false);
 	put_wide_table(pdf, &r->table[REPORT_STOCK], false);
 	put_wide_table(pdf, &r->table[REPORT_MONTHS], false);
 	put_wide_table(pdf, &r->table[REPORT_PLACES], false);

@@ -115,6 +115,7 @@ json_t *report_json(const struct report *r)
 			      json_text(area_codes(s->area, false, codes)), "member",
 			      json_text(s->member));
 	json_object_set_new(j, "region", json_text(area_codes(s->area, true, codes)));
+	json_object_set_new(j, "confidential", json_boolean(r->confidential != NULL));
 	for (unsigned i = 0; i < REPORT_TABLES; i++)
 		json_object_set_new(j, r->table[i].id, table_json(&r->table[i]));
 	return j;

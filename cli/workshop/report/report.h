@@ -10,8 +10,8 @@
 #include "cli/core/indicators/indicators.h"
 
 #define REPORT_MONTHS_MAX 120
-/* Enough for those months, or for all départements. */
-#define REPORT_ROWS_MAX 128
+/* Enough for those months, for all départements, or for the workshops of the country. */
+#define REPORT_ROWS_MAX 1024
 #define REPORT_COLUMNS_MAX 3
 #define REPORT_LABEL_SIZE 96
 /* The first rows of the figures, which the PDF shows in large print. */
@@ -23,7 +23,7 @@ struct report_scope {
 	bool has_agreement;
 	char agreement[VALUE_TEXT_SIZE]; /* "": the activity without an agreement */
 	char area[AREA_SIZE], member[MEMBER_NAME_MAX + 1]; /* at a hub; "": all */
-	bool is_for_others; /* a hub then hides what its publications hide */
+	bool is_public; /* a hub then hides what its publications hide */
 	/* If nothing was counted until `to`, the period becomes the current year so far. */
 	bool avoids_empty_period;
 };
@@ -49,7 +49,7 @@ struct report_cell {
 };
 
 struct report_row {
-	char id[24]; /* for programs */
+	char id[MEMBER_NAME_MAX + 1]; /* for programs */
 	char label[REPORT_LABEL_SIZE];
 	enum unit unit;
 	bool is_total;
@@ -78,6 +78,7 @@ enum {
 	REPORT_MONTHS,
 	REPORT_PLACES,
 	REPORT_PRESCRIBERS,
+	REPORT_WORKSHOPS,
 	REPORT_TABLES
 };
 /* The columns of the tables of months and places. */
@@ -89,6 +90,7 @@ struct report {
 	bool is_compared; /* with the same months one year earlier */
 	int64_t made_ms;
 	unsigned threshold;
+	const char *confidential; /* the warning of a hub's own numbers, or NULL */
 	char period[REPORT_LABEL_SIZE], comparison[REPORT_LABEL_SIZE];
 	char subject[VALUE_TEXT_SIZE
 		     + AREA_NAME_SIZE]; /* the agreement or the territory; typed by a person */

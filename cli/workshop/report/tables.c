@@ -17,7 +17,7 @@
 #define YEARS_SIZE 24
 #define PRESCRIBERS_NAMED_MAX 20
 /* The table also needs rows for the other places, the unknown place and the total. */
-#define PLACES_NAMED_MAX (REPORT_ROWS_MAX - 3)
+#define PLACES_NAMED_MAX 125
 
 /* --- cells --- */
 
@@ -737,6 +737,33 @@ static void add_prescribers(struct report *r, const struct report_households *h)
 	add_prescriber(r, "", _("Not recorded"), unknown);
 }
 
+/* --- workshops --- */
+
+static void add_workshops(struct report *r, const struct report_counts *n)
+{
+	const Trac__Reply *now = n->workshops[NOW];
+	struct report_table *t = begin_table(r, REPORT_WORKSHOPS, "workshops", _("By workshop"),
+					     _("Workshop"));
+	if (!r->confidential)
+		return;
+	t->has_names = true;
+	add_given_columns(r, t);
+	for (size_t i = 0; i < now->indicators->n_figure && t->rows < REPORT_ROWS_MAX; i++) {
+		const char *member = now->indicators->figure[i]->group;
+		unsigned at = 0;
+		while (member && at < t->rows && strcmp(t->row[at].id, member) != 0)
+			at++;
+		if (!member || at < t->rows)
+			continue;
+		struct report_row *row = add_row(t, member, member, UNIT_COUNT);
+		row->label[0] = *member; /* A member's name has no capital. */
+		set_cell(r, &row->cell[REPORT_GIVEN], counts_find(now, "I03t", member));
+		set_cell(r, &row->cell[REPORT_LOW_INCOME], counts_find(now, "I03", member));
+		set_cell(r, &row->cell[REPORT_GIVEN_EARLIER],
+			 counts_find(n->workshops[EARLIER], "I03t", member));
+	}
+}
+
 /* --- notes --- */
 
 static void add_coverage_gaps(struct report *r, const struct report_counts *n)
@@ -768,13 +795,14 @@ static void add_gaps(struct report *r, const struct report_counts *n)
 			     number_text(reply->large, r->french, number));
 	add_coverage_gaps(r, n);
 	if (reply->all_unattributed)
-		add_sentence(&r->gaps, _("Hand-overs that await a workshop's monthly totals: %s."),
+		add_sentence(&r->gaps, _("Hand-overs that await a workshop's totals: %s."),
 			     number_text(reply->all_unattributed, r->french, number));
 	else if (unsaid && !n->published)
-		add_sentence(&r->gaps, _("Hand-overs without a recorded target group: %s."),
+		add_sentence(&r->gaps, _("Hand-overs that lack a detail which I03 needs: %s."),
 			     number_text(unsaid, r->french, number));
 	if (reply->has_reports_due_ms && !reply->is_workshop)
-		add_sentence(&r->gaps, _("The missing totals of households are due by %s."),
+		add_sentence(&r->gaps,
+			     _("The missing totals can all be sent on %s at the earliest."),
 			     date_text(reply->reports_due_ms, 0, r->french, day));
 }
 
@@ -799,17 +827,17 @@ static void add_method(struct report *r, const struct report_counts *n)
 			_("The wait runs from a request to the day on which the household gets "
 			  "its device. Requests covered: %s."),
 			number_text(n->households.waits[NOW].met, r->french, a));
-	if (r->is_hub)
-		add_sentence(
-			&r->method, "%s",
-			_("In the PDF and the workbook, the numbers of low-income households are "
-			  "those of the hub's open data, which hides numbers that could "
-			  "identify a household."));
 	if (n->published)
 		add_sentence(
 			&r->method, "%s",
-			_("Once a year has ended, its total also includes a rounded count of what "
-			  "its secret months left out."));
+			_("The numbers of low-income households are those of the hub's open data. "
+			  "They are rounded down, and exist only for years that have ended."));
+	else if (r->is_hub)
+		add_sentence(
+			&r->method, "%s",
+			_("A workshop sends its months of fewer than ten hand-overs as one total "
+			  "for the year. Their low-income counts are therefore lower bounds, and "
+			  "may add up to less than the year."));
 	if (given)
 		add_sentence(
 			&r->method, "%s",
@@ -905,11 +933,17 @@ struct report *report_make(const char *home, const struct report_scope *scope, b
 	}
 	if (rc == 0) {
 		describe_scope(r);
+		if (r->is_hub && !n.published)
+			r->confidential = _(
+				"Confidential. Small numbers in this report could identify a "
+				"household. It is for the coordinator and the funder, and must not "
+				"be published.");
 		add_figures(r, &n);
 		add_stock(r, &n);
 		add_costs(r, &n);
 		add_months(r, &n);
 		add_prescribers(r, &n.households);
+		add_workshops(r, &n);
 		add_gaps(r, &n);
 		rc = add_places(r, &n, f) < 0 ? -1 : add_balance(r, &n, home, f);
 		if (n.published && *scope->area && !*scope->member)

@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
-YEAR=$(date -d '200 days ago' +%Y)
+YEAR=$(published_year)
 march=(--from "$YEAR-03" --to "$YEAR-03")
 
 # gifts NODE FIRST LAST PUBLIC: gives those devices to households of Haute-Garonne
@@ -81,29 +81,29 @@ for pair in '--by=month at_least' '--by=type at_least' '--by=region exact' \
 		trac hub indicators I30 "${pair% *}" "${march[@]}" --json
 done
 
-# published: prints the low-income count of March for France, and its status
+# published: prints the low-income count of the year for France, and its status
 published() {
 	rm -rf "$WORK/data"
 	trac hub indicators --publish "$WORK/data" >/dev/null && python3 -c 'import csv, sys
 for row in csv.DictReader(open(sys.argv[1])):
     if (row["periode"], row["territoire_code"]) == (sys.argv[2], "FR"):
         print(row["remis_menages_modestes"], row["remis_menages_modestes_statut"])' \
-		"$WORK/data/indicateurs.csv" "$YEAR-03"
+		"$WORK/data/indicateurs.csv" "$YEAR"
 }
-wait_for 120 "the hub publishes March" prints '22 exact' published
+publish_years hub
+wait_for 120 "the hub publishes the year" prints '^20 at_least' published
 
-say "a signed report names its area, and no difference reveals the two households of west"
-signed() { trac hub report "$@" "${march[@]}" --pdf "$WORK/report.pdf" --json; }
+say "a public report names its area, and no difference reveals the two households of west"
+signed() { trac hub report "$@" --year "$YEAR" --public --pdf "$WORK/report.pdf" --json; }
 assert_json '.region == "76"
-	and [.figures[] | select(.id | test("^low_income")).period.value] == ["22", null]
-	and all((.months[], .departments[]).low_income; .status == "secret")' \
-	signed --region Occitanie
+	and [.figures[] | select(.id | test("^low_income")).period.value] == ["20", null]
+	and all(.months[].low_income; .value == null)' signed --region Occitanie
 says 'Occitanie' pdftotext "$WORK/report.pdf" -
 exits 0 trac hub verify "$WORK/report.pdf"
 
 say "a published count loses its withdrawn hand-overs"
 printf '{"kind": "corrected", "target": "gift-%s", "reason": "did_not_occur"}\n' {10..24} |
 	trac south record -q -
-wait_for 60 "the count is a lower bound" prints '^7 at_least' published
-assert_json '.figures[] | select(.id == "low_income").period == {value: "7", status: "at_least"}' \
+wait_for 60 "the count is a lower bound" prints '^5 at_least' published
+assert_json '.figures[] | select(.id == "low_income").period == {value: "5", status: "at_least"}' \
 	signed

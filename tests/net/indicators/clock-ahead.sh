@@ -41,16 +41,16 @@ say "70 days later"
 for name in alpha beta; do stop "$name"; done
 restart_at $((70 * DAY)) authority lille alpha beta
 for name in alpha beta; do
+	wait_for 60 "$name sends its totals" trac "$name" indicators send --yes --quiet
 	wait_for 60 "the hub counts both households of $name" counts lille "$name" 2
 done
 
 say "an offline member reports too, after a short wait for the servers"
 hand_over beta 5CG1000003
 wait_for 60 "the hub has the events" knows_all lille beta
-size=$(field beta own_size)
 for name in alpha authority lille; do stop "$name"; done
 restart_at $((105 * DAY)) beta
-wait_for 60 "beta reports" has_recorded beta $((size + 2))
+wait_for 60 "beta sends its totals" trac beta indicators send --yes --quiet
 is_calm beta || fail "a month without servers needs attention"
 restart_at $((105 * DAY)) authority lille
 wait_for 60 "the hub counts three households" counts lille beta 3

@@ -12,12 +12,14 @@ need_built unit/test_disclosure
 make_authority
 make_node hub occitanie --http 127.0.0.1:0
 start occitanie
-make_node workshop alpha --commune 31555
-start_before_report alpha
-wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
-url=http://127.0.0.1:$(field occitanie http_port)
 last=$(published_year)
-places='31 82 09 65 34'
+places='31 82 09 65 34' shops=()
+# Each workshop gives in its own département, so that readers know where the hand-overs went.
+for commune in 31555 82121 09122 65440 34172; do
+	shops+=("shop${commune::2}")
+	make_node workshop "${shops[-1]}" --commune $commune
+	start_before_report "${shops[-1]}"
+done
 
 say "some devices a month, in five départements"
 /usr/bin/python3 - "$last" "$places" >"$WORK/events" <<'END'
@@ -50,10 +52,15 @@ for month in range(1, 13):
             if random.random() < .8:
                 tell("made_available", 6, mode="donation", recipient_type="final_user",
                      public=random.choice(["low_income", "low_income", "everyone"]),
-                     department=random.choice(places))
+                     department=place)
 END
-trac alpha record - <"$WORK/events" >/dev/null
-report_households occitanie alpha
+for place in $places; do
+	grep "\"commune\": \"$place" "$WORK/events" | trac "shop$place" record - &>/dev/null
+done
+report_households occitanie "${shops[@]}"
+publish_years occitanie
+wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
+url=http://127.0.0.1:$(field occitanie http_port)
 
 out=$WORK/out
 mkdir "$out"
@@ -64,8 +71,6 @@ counted() {
 		grep -q "\"chosen\": .*\"refurbished\": $made," "$out/json"
 }
 wait_for 60 "all is counted" counted
-fetch "?period=$last-T1" page
-grep -q '<td class="num">secret</td>' "$out/page" || fail "the page has no word for a secret number"
 
 say "all downloads of the pages, and two publications"
 fetch "months.csv?period=$last" "months-$last-FR.csv"
@@ -82,7 +87,7 @@ cp "$WORK/part/indicateurs.csv" "$out/published-part.csv"
 for place in $places; do
 	for period in "$last-01 $last-12" "$last-04 $last-12"; do
 		trac occitanie report --from "${period% *}" --to "${period#* }" --department "$place" \
-			--pdf "$WORK/$place-${period% *}.pdf" --json |
+			--public --json |
 			jq -r --arg line "${period/ /,},$place" '.figures[] |
 				select(.id == "low_income_residents").period |
 				"\($line),\(.value // "secret"),\(.status)\r"'
@@ -113,7 +118,8 @@ for period in [year] + months + [f"{year}-T{quarter}" for quarter in range(1, 5)
     for row in csv.DictReader(open(f"{out}/places-{period}.csv", encoding="utf-8")):
         line = published.get((period, row["department"]))
         for page, name in column.items():
-            want = line[name] if line else "" if period in months and page in households else "0"
+            want = line[name] if line else ("0" if page not in households
+                                            else "secret" if period == year else "")
             told += want not in ("0", "secret", "")
             if row[page] != want:
                 sys.exit(f"{period} {row['department']}: {page} {row[page]}, published {want}")

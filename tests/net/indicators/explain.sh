@@ -44,11 +44,11 @@ give beta 5CGEXP0005 2026-04-01 82 low_income
 give beta 5CGEXP0006 2026-03-06 82 everyone
 report_households hub alpha beta
 
-asked=(--destination 82 --month 2026-03)
-[ "$(value I03 "${asked[@]}")" = 3 ] || fail "I03 is $(value I03 "${asked[@]}")"
-# a hub knows only the monthly reports, and a workshop its own households
+asked=(--destination 82 --year 2026)
+[ "$(value I03 "${asked[@]}")" = 4 ] || fail "I03 is $(value I03 "${asked[@]}")"
+# a hub knows only the totals, and a workshop its own households
 assert_json '.complete and ([.counted[] | .device // .structure] | sort
-	== ["alpha", "alpha", "beta"])' \
+	== ["alpha", "beta"])' \
 	trac hub indicators explain I03 "${asked[@]}" --json
 trac alpha indicators explain I03 "${asked[@]}" --csv >"$WORK/list"
 serials=$(awk -F, 'NR > 1 { gsub(/"/, ""); print $4 }' "$WORK/list" | paste -sd' ')
@@ -72,8 +72,8 @@ trac hub indicators explain I06 >"$WORK/list"
 grep -q '6 / 6' "$WORK/list" || fail "no denominator"
 
 # several dimensions
-[ "$(value I03 --by month,destination)" = 1 ] || fail "by month and destination"
-trac hub indicators I03 --by public,month,destination --csv >"$WORK/list"
+[ "$(value I03 --by year,destination)" = 1 ] || fail "by year and destination"
+trac beta indicators I03 --member beta --by public,month,destination --csv >"$WORK/list"
 grep -q '"low_income","2026-03","82"' "$WORK/list" || fail "three dimensions: $(cat "$WORK/list")"
 trac alpha indicators I03 --by donor-type --json | tr -d ' \n' >"$WORK/list"
 grep -q '"groups":{"donor-type":"school"}' "$WORK/list" || fail "groups: $(cat "$WORK/list")"

@@ -11,6 +11,7 @@ cd "$(dirname "$0")/../../.."
 
 open_stored goal 1.3.0
 set_date 2028-04-15
+echo 'publish_threshold = 0' >>"$WORK/authority/tracd.conf" # as at the hub
 for node in authority hub; do start $node; done
 make_node workshop new --commune 31555
 start new
@@ -21,6 +22,7 @@ counts new '[4, 2]' --member new || fail "the workshop: $(trac new indicators I0
 stop_all
 set_date 2028-05-15
 for node in authority hub new; do start $node; done
+trac new indicators send --yes --quiet
 wait_for 60 "the hub counts 8 households, 4 of them for the goal" counts hub '[8, 4]'
 
 say "the dashboard shows the same four as the contribution to the goal"
@@ -29,7 +31,7 @@ set_date 2028-06-15
 for node in authority hub; do start $node; done
 has_goal() {
 	visit "http://127.0.0.1:$(field hub http_port)/" | grep -A 1 'Contribution à France' |
-		grep -E '<strong>(au moins.*)?4</strong>'
+		grep -E '<strong>≥.*4</strong>'
 }
-wait_for 240 "the goal's number" has_goal
+wait_for 90 "the goal's number" has_goal
 check_all

@@ -66,19 +66,19 @@ trac alpha record --quiet identity_linked a.kind=serial a.value="$given" a.maker
 wait_for 60 "the hub holds it" all_at lille
 stop lille
 start lille
-label_page() { curl -sf "http://127.0.0.1:$(field lille http_port)/d/$label" -o "$WORK/out/page"; }
-mkdir "$WORK/out"
+label_page() { curl -sf "http://127.0.0.1:$(field lille http_port)/d/$label" -o "$WORK/answers/page"; }
+mkdir "$WORK/answers"
 wait_for 30 "the device has a public page" label_page
 {
-	trac lille show "$given" --proof "$WORK/out/bundle"
+	trac lille show "$given" --proof "$WORK/answers/bundle"
 	trac lille show "$given" --json
 	trac lille show "$given" --detail
 	trac lille search "$given"
 	for what in devices events; do trac lille export "$what" --as json --member alpha; done
-} >"$WORK/out/said"
-[ "$(grep -c "$given" "$WORK/out/said")" -ge 8 ] || fail "hardly anything was told of that device"
-sed -i '/"intermediary"/d' "$WORK/out/said"
-if grep -Eio '"public":|public: |ccas|low.income|priority|prescri|revenu|"need' "$WORK"/out/*; then
+} >"$WORK/answers/said"
+[ "$(grep -c "$given" "$WORK/answers/said")" -ge 8 ] || fail "hardly anything was told of that device"
+sed -i '/"intermediary"/d' "$WORK/answers/said"
+if grep -Eio '"public":|public: |ccas|low.income|priority|prescri|revenu|"need' "$WORK"/answers/*; then
 	fail "others read for whom the device was"
 fi
 
@@ -93,13 +93,11 @@ say "on the next 3rd, what is over is stated, and all sums are the same at the h
 [ "$(households lille)" = 0 ] || fail "a hub knows households on the day on which they are recorded"
 later 31
 wait_for 60 "the months are stated" same
-for by in month department destination public destination,public month,destination; do
+for by in month department destination month,destination; do
 	wait_for 60 "the same by $by" same --by "$by"
 done
-to=2026-12   # the sums of a year stand at its end
-for by in type donor_type origin; do wait_for 60 "the same by $by" same --by "$by"; done
-to=2026-11
-for by in public:public destination:department month:date; do
+assert_json '.figures | map(.group // "") == [""]' trac lille indicators I03 --by public --json
+for by in destination:department month:date; do
 	figures lille --by "${by%:*}"
 	tests/lib/hand_overs.py check "$WORK/events" "$WORK/lille.json" "${by#*:}" \
 		>"$WORK/differ" ||
@@ -129,26 +127,23 @@ mapfile -t sample < <(tests/lib/hand_overs.py counted "$WORK/events" | head -n 1
 trac alpha household --audit "$WORK/audit" "${sample[@]}" >/dev/null
 trac lille household --check "$WORK/audit" >"$WORK/checked" || fail "$(<"$WORK/checked")"
 [ "$(grep -c ': confirmed' "$WORK/checked")" -ge 12 ] || fail "$(<"$WORK/checked")"
-swapped=$(grep '"everyone"' "$WORK/events" | grep -m 1 final_user | grep -o '5CG[0-9]*')
-trac alpha household "$swapped" public=low_income >/dev/null
-trac alpha household --audit "$WORK/audit" "${sample[0]}" "$swapped" >/dev/null
+sed -i '2s/080110011801/080110011802/' "$WORK/audit" # Field 3 of the hand-over is the situation.
 if trac lille household --check "$WORK/audit" >"$WORK/checked" 2>&1; then fail "it is not found"; fi
-[ "$(grep NOT "$WORK/checked" | cut -d: -f1)" = "$swapped" ] || fail "$(<"$WORK/checked")"
-trac alpha household "$swapped" public=everyone >/dev/null
+[ "$(grep -c NOT "$WORK/checked")" = 1 ] || fail "$(<"$WORK/checked")"
 
-say "a gift that was none, and one to others, leave the sums with the next month"
+say "a gift that was none, and one to others, are subtracted until they are sent"
 target=$(tests/lib/hand_overs.py given "$WORK/events" id 1)
 late=$(tests/lib/hand_overs.py given "$WORK/events" serial 2)
 trac alpha record --quiet --kind corrected target="$target" reason=did_not_occur
 trac alpha household "$late" public=everyone prescriber= >/dev/null
 if grep -q ccas-muret <(trac alpha household "$late"); then fail "a correction has changed nothing"; fi
-if trac alpha household "$late" warranty_months=9 2>/dev/null; then fail "the log says otherwise"; fi
 wait_for 60 "the hub holds it" all_at lille
 now=$(households alpha)
 [ "$now" = $((stated - 2)) ] || fail "$now households, not two less than $stated"
-# The hub's lower bound loses the withdrawn gift, whoever got it, and ignores the other correction.
-[ "$(households lille)" = $((stated - 1)) ] || fail "a correction tells for whom that device was"
+assert_json ".figures[0] | .value == \"$now\" and .status == \"at_least\"" \
+	trac lille indicators I03 --member alpha --to "$to" --json
 later 62
+LD_PRELOAD=$LATE trac alpha indicators send --yes --quiet
 wait_for 60 "it is stated anew" same
 [ "$(households lille)" = "$now" ] || fail "$(households lille), not $now"
 
@@ -171,10 +166,9 @@ stop alpha
 zero_page_of alpha recipients 1
 trac alpha store repair --yes >/dev/null
 start alpha env "LD_PRELOAD=$LATE"
-before=$(field alpha own_size)
 later 93
-stated_again() { [ "$(field alpha own_size)" -gt "$before" ] && all_at lille; }
-wait_for 60 "the next month is stated" stated_again
+LD_PRELOAD=$LATE trac alpha indicators send --yes --quiet
+wait_for 60 "the hub holds all" all_at lille
 [ "$(households lille)" = "$now" ] || fail "a lost list has changed what was stated"
 
 say "a hub names who has stated more households than it gave devices"

@@ -24,13 +24,13 @@ indicators() {
 			| select(.numerator > 0) | [.id, .group, .numerator, .denominator, .status]'
 }
 all_indicators() {
-	for by in month destination public type donor_type; do indicators "$1" $by; done
+	for by in month destination; do indicators "$1" $by; done
 }
 has_indicators() { all_indicators "$1" | diff "$WORK/expected" - >"$WORK/difference"; }
 # new_hub_agrees DAY: a hub is admitted, and has the indicators of the old hub on that day
 new_hub_agrees() {
 	all_indicators old >"$WORK/expected"
-	[ "$(wc -l <"$WORK/expected")" -gt 100 ] || fail "too few indicators: $(cat "$WORK/expected")"
+	[ "$(wc -l <"$WORK/expected")" -gt 60 ] || fail "too few indicators: $(cat "$WORK/expected")"
 	add_hub new
 	joined lac
 	go_to "$1"
@@ -53,9 +53,10 @@ has_no_loan() {
 	json_matches '.figures[0] | .numerator == 0 or .status == "unknown"' \
 		trac "$1" indicators I03 --from 2024-01 --to 2024-12 --json
 }
-# The withdrawn loan counts nowhere after the next reports, which the workshop writes one by one.
+send() { exits 0 lac indicators send --yes; }
 counts_no_loan() {
 	go_to 2027-04-15
+	send
 	wait_for 60 "the hub no longer counts the loan" has_no_loan old
 	has_no_loan lac || fail "the workshop still counts the loan"
 }
@@ -107,6 +108,7 @@ next-year)
 	add_hub new
 	joined lac
 	go_to 2027-04-15
+	send
 	wait_for 60 "the new hub counts the loan" counts new 1 exact
 	go_to 2028-02-15
 	wait_for 60 "the last row has expired" has_rows -eq 0
@@ -128,6 +130,7 @@ lost-rows)
 	# The last device is alone in its month, and its row stays intact.
 	record_year 2024 '/5CG0000059/s/2024-[0-9]*-/2024-03-/'
 	go_to 2027-03-15
+	send
 	wait_for 60 "the old hub counts the households" counts old "$households" exact
 	stop lac
 	zero_page_of lac recipients 1
@@ -137,10 +140,10 @@ lost-rows)
 	wait_for 60 "the rows have expired" has_rows -eq 0
 	add_hub new
 	joined lac
-	size=$(field lac own_size)
 	go_to 2028-03-15
+	send
 	has_reported() {
-		[ "$(field lac own_size)" -gt $((size + 80)) ] && knows_all old lac &&
+		knows_all old lac &&
 			json_matches '.figures[0].status == "exact"' \
 				trac new indicators I03 --from 2024-03 --to 2024-03 --json
 	}

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A hand-over counts with the rest of its device's history, also if the log has a private code for
 # the identifier or omits the maker, or if another workshop refurbished the device. This holds for
-# the workshop's indicators, saved sums and monthly report, and for a released version's rows.
+# the workshop's indicators, saved sums and totals, and for a released version's rows.
 # area: indicators
 # cost: light sanitized
 set -euo pipefail
@@ -61,7 +61,7 @@ wait_for 60 "sums are saved" prints 1 private_sql alpha 'SELECT 1 FROM counter_b
 expect alpha 06 210
 expect alpha 03 3
 
-say "the monthly report"
+say "the totals"
 wait_for 60 "the authority holds all" knows_all authority alpha beta
 if grep -aqE 'DEMOVPP|Zorglub|CHERIF|low_income' "$WORK/authority/store/data.mdb"; then
 	fail "the log has a text that must stay private for this test"
@@ -70,7 +70,7 @@ if counts authority 03 3; then fail "the authority knows the households before t
 for node in alpha beta authority; do stop $node; done
 for node in authority alpha; do LATE_S=$((40 * 86400)) start $node env "LD_PRELOAD=$LATE"; done
 wait_for 60 "the last month is reported" counts authority 06 210
-expect authority 03 3
-expect authority 04 3
-expect authority 05 1
+LATE_S=$((40 * 86400)) LD_PRELOAD=$LATE trac alpha indicators send --yes --quiet
+wait_for 60 "the small months are reported" json_matches '[.figures[].numerator] == [217, 217]' \
+	trac authority indicators I03 I03t --member alpha --year 2025 --json
 check_all

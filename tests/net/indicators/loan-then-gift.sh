@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A device that is given after a loan counts in I03 at most once, although a second workshop cannot
-# see who borrowed it.
+# A gift counts in I03 whatever another workshop did with the device before. A workshop that lends a
+# device to a household, and then gives it to one, counts it once.
 # area: indicators
 # cost: light
 set -euo pipefail
@@ -43,7 +43,7 @@ counts() {
 	done
 }
 laptops=0
-counts final_user low_income 1 1
-counts final_user association 1 0
+counts final_user low_income 1 2
+counts final_user association 1 1
 counts intermediary association 1 1
 check_all

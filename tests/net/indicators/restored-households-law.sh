@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A law on random hand-overs, edits, undos, reports, backups and restores. After each report, the
 # hub's I03 of each month and département is at most the truth, and equals it if it is exact. It is
-# exact once every incomplete hand-over is completed. The hub is often of version 1.6.0.
+# exact once every incomplete hand-over is completed and sent. The hub is often of version 1.6.0,
+# which ignores the totals.
 # usage: restored-households-law.sh [SEED [MONTHS]]
 # area: indicators
 # cost: light
@@ -17,8 +18,6 @@ today=2027-01-20
 set_date "$today 12:00"
 make_authority
 make_node workshop lac --commune 31555
-# Without --yes, trac indicators send then waits for the reports that are due, and sends nothing.
-trac lac config set publish_threshold 100 >/dev/null
 start lac
 echo 'correct horse battery staple' >"$WORK/passphrase"
 hub_programs=$BIN
@@ -161,7 +160,7 @@ holds() {
 	i03 "$1" | jq -e --arg truth "$(printf '%s\n' "${truth[@]}")" \
 		--argjson complete "${2:-false}" '
 		[$truth | splits("\n") | split(" ") | select(.[2] == "low_income")] as $all
-		| def count($g): [$all[] | select((.[0] | startswith($g.month))
+		| def count($g): [$all[] | select((.[0] | startswith($g.month // $g.year))
 			and .[1] == ($g.destination // .[1]))] | length;
 		all(.figures[]; count(.groups) as $n | (.numerator // 0) <= $n
 			and (.status != "exact" or .numerator == $n))
@@ -169,15 +168,17 @@ holds() {
 			and all(.figures[]; .status == "exact" or count(.groups) == 0))' >/dev/null
 }
 check_law() {
-	local groups
+	local groups is_complete
 	wait_for 60 "the hub has the report" hub_has_log
-	for groups in month month,destination; do
-		holds $groups "$@" || fail "seed $seed: the hub counts
-$(i03 $groups | jq -r '.figures[] | "\(.group): \(.numerator) \(.status)"')
+	for groups in {month,year}{,\,destination}; do
+		[[ $groups = year* ]] && is_complete=${1:-false} || is_complete=false
+		holds "$groups" "$is_complete" || fail "seed $seed: the hub counts
+$(i03 "$groups" | jq -r '.figures[] | "\(.group): \(.numerator) \(.status)"')
 but the truth is
 $(printf '%s\n' "${truth[@]}" | sort)"
 	done
 }
+# Without --yes, this waits for the totals that are due, and sends no small one.
 has_reported() { trac lac indicators send || [ $? = 64 ]; }
 report_early() {
 	local size
@@ -193,9 +194,11 @@ next_month() {
 	LATE_S=$(($(date -d "$today 12:00" +%s) - EPOCHSECONDS))
 	pick "$BIN" "$RELEASED"
 	hub_programs=$picked
+	[ -z "${1:-}" ] || hub_programs=$BIN
 	BIN=$hub_programs start authority
 	start lac
 	wait_for 60 "the monthly report is written" has_reported
+	[ -z "${1:-}" ] || lac indicators send --yes
 	check_law "$@"
 }
 

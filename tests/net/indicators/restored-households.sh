@@ -37,10 +37,10 @@ equip() {
 	trac lac record -q given "$1" "public=$2" department=31
 	ref[$1]=lac/$(($(field lac own_size) - 1))
 } &>/dev/null
-hub_counts() { # MONTH NUMBER STATUS
-	wait_for 30 "I03 of $1 is $2, $3" \
-		json_matches ".figures[0] | .numerator == $2 and .status == \"$3\"" \
-		trac authority indicators I03 --from "$1" --to "$1" --json
+hub_counts() { # NUMBER STATUS
+	wait_for 30 "I03 is $1, $2" \
+		json_matches ".figures[0] | .numerator == $1 and .status == \"$2\"" \
+		trac authority indicators I03 --year 2027 --json
 }
 incomplete() {
 	assert_json "[.devices[].device] | sort | join(\" \") == \"$*\"" \
@@ -57,7 +57,7 @@ equip LAC000000B low_income
 equip LAC000000C low_income
 equip LAC000000D low_income
 report_on 2027-04-03
-hub_counts 2027-03 4 exact
+hub_counts 5 exact
 equip LAC000000E low_income
 equip LAC000000F low_income
 wait_for 60 "the authority has the hand-overs" knows_all authority lac
@@ -84,15 +84,14 @@ trac lac edit LAC000000E mode=donation public=low_income >/dev/null
 trac lac edit LAC000000B mode=donation public=low_income >/dev/null
 incomplete LAC000000{C,D,F}
 report_on 2027-05-12
-hub_counts 2027-03 4 at_least # Nobody knows whether the edit agrees with the first report.
-hub_counts 2027-04 1 at_least
-assert_json '.workshops[0].missing | test("1 hand-over of a past month")' \
+hub_counts 4 at_least # The new total lacks the three hand-overs that are still incomplete.
+assert_json '.workshops[0].missing | test("3 hand-overs of past months")' \
 	trac authority workshops --json
 
 say "a household that is completed after the report of its month is added"
 trac lac edit LAC000000F mode=donation public=low_income >/dev/null
 report_on 2027-05-13
-hub_counts 2027-04 2 exact
+hub_counts 5 at_least
 
 say "an undo and a new hand-over, or a new serial number, do not repeat a household either"
 trac lac undo "${ref[LAC000000C]}" >/dev/null
@@ -100,12 +99,11 @@ trac lac record -q given LAC000000C public=low_income date=2027-03-15 &>/dev/nul
 trac lac edit LAC000000D serial=LAC000000Z >/dev/null
 incomplete LAC000000Z
 report_on 2027-06-03
-hub_counts 2027-03 3 at_least
+hub_counts 6 at_least
 
 say "once the month is complete again, the hub has the workshop's own count"
 trac lac edit LAC000000Z mode=donation public=everyone >/dev/null
 incomplete
 report_on 2027-07-03
-hub_counts 2027-03 3 exact
-hub_counts 2027-02 1 exact
+hub_counts 6 exact
 check_all

@@ -19,8 +19,6 @@ echo 'contact = "05 00 00 00 00"' >>"$WORK/occitanie/tracd.conf"
 start occitanie
 make_node workshop alpha --commune 31555 --title 'Atelier Garonne'
 start_before_report alpha
-wait_for 20 "HTTP is up" prints '^[1-9]' field occitanie http_port
-url=http://127.0.0.1:$(field occitanie http_port)
 year=$(published_year)
 
 # 20 came: 18 of 21 announced, and 2 others. 16 were erased, 14 refurbished, 12 given to households
@@ -61,6 +59,8 @@ for i in range(1, 21):
 EVENTS
 trac alpha record - <"$WORK/events" >/dev/null
 report_households occitanie alpha
+publish_years occitanie
+url=http://127.0.0.1:$(field occitanie http_port)
 counted() { curl -sf "$url/figures.json?period=$year" | grep -q '"chosen": .*"refurbished": 14,'; }
 wait_for 60 "all is counted" counted
 
@@ -80,13 +80,13 @@ say "12 of 12 would reveal everybody, so the page and all files have only a lowe
 page ""
 same "the page" ' 12 remis à des bénéficiaires ≥ 5 à des ménages modestes'
 page '&department=82'
-same "the page of Tarn-et-Garonne" 'bénéficiaires ≥ 5 à des ménages modestes'
+same "the page of Tarn-et-Garonne" ' ≥ 5 à des ménages modestes'
 assert_json '.chosen | .given == 5 and .given_erased == 5 and .status.given == "at_least"' \
 	visit "$url/figures.json?period=$year"
 trac occitanie indicators --publish "$WORK/bound" --from "$year-01" --to "$year-12" >/dev/null
 cut -d, -f1,5,12,13 "$WORK/bound/indicateurs.csv" >"$WORK/said"
-same "indicateurs.csv" "$year-04,R76,12,5 $year-04,FR,12,5"
-same "indicateurs.csv" "$year,82,12,5 $year,R76,12,5 $year,FR,12,5"
+same "indicateurs.csv" "$year-04,R76,12, $year-04,FR,12,"
+same "indicateurs.csv" "$year,82,0,5 $year,R76,12,5 $year,FR,12,5"
 
 say "without a threshold: the page of the hub, and its CSV"
 stop occitanie
@@ -97,14 +97,14 @@ url=http://127.0.0.1:$(field occitanie http_port)
 wait_for 60 "all is counted" counted
 page ""
 same "the page" ' 20 appareils collectés 14 déclarés reconditionnés'
-same "the page" ' 12 remis à des bénéficiaires 12 à des ménages modestes'
-same "the page" 'ménages modestes, avec effacement enregistré 12 '
+same "the page" ' 12 remis à des bénéficiaires ≥ 12 à des ménages modestes'
+same "the page" 'ménages modestes, avec effacement enregistré ≥ 12 '
 page '&department=82'
-same "the page of Tarn-et-Garonne" 'bénéficiaires 12 à des ménages modestes'
+same "the page of Tarn-et-Garonne" ' ≥ 12 à des ménages modestes'
 page '&department=R76'
-same "the page of Occitanie" 'bénéficiaires 12 à des ménages modestes'
+same "the page of Occitanie" 'bénéficiaires ≥ 12 à des ménages modestes'
 curl -sf "$url/departments.csv?period=$year" >"$WORK/said"
-same "the CSV of the page" '31,Haute-Garonne,0,0,14,14,0'
+same "the CSV of the page" '31,Haute-Garonne,secret,secret,14,14,secret'
 same "the CSV of the page" '82,Tarn-et-Garonne,12,12,0,0,12'
 
 say "the publication: its CSV and its workbook"

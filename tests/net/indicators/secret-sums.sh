@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A quiet month leaves a region's year a lower bound. No workshop reads that month's count through a
-# national question. After an undo, the hub's bound is not above the truth.
+# No workshop reads the count of a quiet month through a national question.
+# After an undo, the hub's bound is not above the truth.
 # area: indicators
 # cost: light
 set -euo pipefail
@@ -30,17 +30,6 @@ start_before_report giver
 { gifts 03 20 6 && gifts 04 20 6 && gifts 08 1 0; } | trac giver record -q - 2>/dev/null
 report_households hub giver
 wait_for 120 "both hubs have the totals" has_reports hub2 giver
-
-published() { # PERIOD: prints the region's count and its status
-	rm -rf "$WORK/data"
-	trac hub indicators --publish "$WORK/data" >/dev/null && python3 -c 'import csv, sys
-for row in csv.DictReader(open(sys.argv[1])):
-    if [row["periode"], row["territoire_code"]] == [sys.argv[2], "R76"]:
-        print(row["remis_menages_modestes"], row["remis_menages_modestes_statut"])' \
-		"$WORK/data/indicateurs.csv" "$1"
-}
-wait_for 120 "the year is the sum of its public months" prints '^40 at_least$' published "$year"
-prints '^secret' published "$year-08" || fail "the quiet month is public"
 
 say "no question of another workshop reveals the quiet month"
 start other

@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# trac indicators send reports a workshop's households early, once in each month. The law: after any
-# sequence of hand-overs, undos, edits, early reports and new months, no hub counts more low-income
-# households than there are, and every hub counts them all after the regular report. One of the hubs
-# is of version 1.6.0.
+# A workshop sends no total of fewer than ten hand-overs, unless trac indicators send asks for it.
+# After each step, no hub counts more low-income households than there are. A hub of 1.6.0 ignores
+# the totals, and shows a lower bound.
 # area: indicators
 # cost: light
 set -euo pipefail
@@ -46,25 +45,27 @@ give() {
 	ref=alpha/$(($(field alpha own_size) - 1))
 } >/dev/null 2>&1
 i03() { on "$1" indicators I03 --member alpha --json; }
-# hubs_count FILTER: both hubs hold the workshop's log, and their I03 passes the filter
+# hubs_count FILTER HUB...: those hubs hold the workshop's log, and their I03 passes the filter
 hubs_count() {
 	local truth held hub
 	truth=$(i03 alpha | jq '.figures[0].numerator')
 	held=$(field alpha own_size)
-	for hub in lille authority; do
+	for hub in "${@:2}"; do
 		json_matches "$truth as \$truth
 			| (.horizon[] | select(.log | endswith(\"alpha\")) | .held) == $held
-			and (.figures[0] | $1)" i03 $hub || return 1
+			and (.figures[0] | $1)" i03 "$hub" || return 1
 	done
 }
 # shellcheck disable=SC2016  # $truth belongs to jq
 law() {
 	wait_for 60 "$1" hubs_count \
-		'.numerator <= $truth and (.status != "exact" or .numerator == $truth)'
+		'.numerator <= $truth and (.status != "exact" or .numerator == $truth)' lille authority
 }
-# shellcheck disable=SC2016
-all_counted() { wait_for 60 "$1" hubs_count '.numerator == $truth and .status == "exact"'; }
-hub_shows() { assert_json ".figures[0] | .numerator == $1 and .status == \"$2\"" i03 lille; }
+hub_shows() {
+	wait_for 60 "the hub shows $2 $1" hubs_count ".numerator == $1 and .status == \"$2\"" lille
+	law "no hub counts too many"
+}
+waits() { assert_json ".awaiting_total == $1" trac alpha status --json; }
 
 say "with nothing to send, or at a hub, nothing is recorded"
 wait_for 60 "alpha is connected" field_is alpha nodes 2
@@ -81,103 +82,82 @@ give low_income
 first=$ref
 give low_income
 give everyone
-law "before the report"
-says "due by 2027-04-03" trac lille indicators I03
+hub_shows 0 unknown
+waits 3
+says "3 hand-overs wait for a total" trac alpha status
+says "alpha: 3 recent hand-overs wait for a total" trac lille indicators I03
 says "trac indicators send" trac lille indicators explain I03
 size=$(field alpha own_size)
 refused 64 "add --yes" trac alpha indicators send
 grep -q "covers 3 new hand-overs" "$WORK/out" || fail "the households are not counted first"
 at_terminal alpha indicators send <<<n >"$WORK/out" && fail "the answer was ignored"
-grep -q "early report now" "$WORK/out" || fail "no question: $(cat "$WORK/out")"
-field_is alpha own_size "$size" || fail "an unconfirmed report was recorded"
+grep -q "can deduce" "$WORK/out" || fail "the limit of secrecy is not stated: $(cat "$WORK/out")"
+field_is alpha own_size "$size" || fail "an unconfirmed total was recorded"
 assert_json '.households == 3 and (.hubs | sort) == ["authority", "lille"]' \
 	trac alpha indicators send --yes --json
-hub_shows 2 at_least
-says "This month is not over" trac lille indicators I03
-assert_json '.figures[0] | .numerator == 2 and .status == "exact"' i03 alpha
-law "after the report"
+hub_shows 2 exact
+waits 0
+says "nothing to send" trac alpha indicators send
+assert_json '.figures[0].status == "unknown"' i03 authority
 
-say "the public sees no count of the unfinished month, even without a threshold"
+say "the public sees no count of the year that has not ended, even without a threshold"
 assert_json '[.. | objects | select(has("status")) | .given] | length > 0 and all(. == null)' \
-	visit "$site/figures.json?period=2027-03/2027-03"
-trac lille indicators --quiet --publish "$WORK/published" --from 2027-03 --to 2027-03 >/dev/null
-python3 - "$WORK/published/indicateurs.csv" <<'END' || fail "the publication has the count"
-import csv, sys
-rows = list(csv.DictReader(open(sys.argv[1], encoding="utf-8-sig")))
-assert rows and not any(row["remis_menages_modestes"].isdigit() for row in rows), rows
-END
+	visit "$site/figures.json?period=2027"
 
-say "a month has one early report, also after a restart"
-says "Nothing has changed" trac alpha indicators send
-give low_income
-go_to 2027-03-16
-refused 75 "on 2027-04-03" trac alpha indicators send --yes
-
-say "the undo of a later hand-over leaves the report valid"
-trac alpha undo "$ref" >/dev/null
-law "after an undo"
-hub_shows 2 at_least
-
-say "the undo of a reported hand-over is not offset by a new one"
+say "the undo of a sent hand-over is not offset by a new one"
 trac alpha undo "$first" >/dev/null
 give everyone
-law "after an undo and a hand-over"
-hub_shows 0 unknown
-
-say "a withdrawn report is sent again, but only after a confirmation, and only once"
-refused 75 "withdrawn one" trac alpha indicators send
-at_terminal alpha indicators send <<<y >"$WORK/out" || fail "not sent: $(cat "$WORK/out")"
-grep -q "Send the totals again" "$WORK/out" || fail "no question: $(cat "$WORK/out")"
 hub_shows 1 at_least
-law "after the second report"
-give everyone
-refused 75 "already has an early report" trac alpha indicators send --yes
-go_to 2027-04-03
-all_counted "March is reported"
+at_terminal alpha indicators send <<<y >"$WORK/out" || fail "not sent: $(cat "$WORK/out")"
 hub_shows 1 exact
 
-say "enough households need no confirmation; an edit of one leaves no false count"
-for _ in 1 2 3 4 5; do give low_income; done
-says "covers 5 new hand-overs" trac alpha indicators send
-grep -q "can deduce" "$WORK/out" || fail "the limit of secrecy is not stated: $(cat "$WORK/out")"
-hub_shows 6 at_least
-trac alpha edit "$ref" public=everyone >/dev/null
-law "after an edit"
-refused 75 "add --yes" trac alpha indicators send
-assert_json '.households == 5' trac alpha indicators send --yes --json
-hub_shows 5 at_least
-
-say "offline on the 1st: the report waits, and late records of April still follow on the 3rd"
-go_to 2027-05-01
+say "an edit, also of the private list, leaves no total too high"
 give low_income
+trac alpha indicators send --yes --quiet
+hub_shows 2 exact
+trac alpha household "5CG8$((100 + devices))SND" public=everyone >/dev/null
+hub_shows 1 at_least
+waits 1
+
+say "on the 3rd, a month of ten goes alone, and the correction keeps waiting"
+go_to 2027-04-20
+for _ in {1..10}; do give low_income; done
+go_to 2027-05-03
+hub_shows 11 at_least
+assert_json '.figures[0] | .numerator == 10 and .status == "exact"' \
+	trac lille indicators I03 --month 2027-04 --json
+
+say "an early month of ten needs no confirmation, and its end follows on the 3rd"
+trac alpha indicators send --yes --quiet
+for _ in {1..10}; do give low_income; done
+says "covers 10 new hand-overs" trac alpha indicators send
+for _ in {1..10}; do give everyone; done
+hub_shows 21 at_least
+go_to 2027-06-03 06:00   # After 31 full days, the workshop would count as silent.
+hub_shows 21 exact
+
+say "ten edits of one hand-over are not ten hand-overs"
+for months in {1..10}; do
+	trac alpha edit 5CG8110SND "warranty_months=$months" >/dev/null
+	trac alpha record -q received "5CG9$((100 + months))SND" maker=HP donor_type=company
+done
+give low_income
+go_to 2028-01-03
+give everyone
+# The command waits for the totals that are due.
+refused 64 "add --yes" trac alpha indicators send
+assert_json '.figures[0].status == "at_least"' trac lille indicators I03 --year 2027 --json
+
+say "offline, the total waits for a connection"
 stop lille
 stop authority
 wait_for 60 "alpha is alone" field_is alpha nodes 0
 says "no hub is connected" trac alpha indicators send --yes
 for name in authority lille; do BIN=${programs[$name]} start $name; done
-wait_for 60 "the report arrives" hubs_count '.numerator == 6'
-give low_income date=2027-04-30
-law "after a late record"
-go_to 2027-05-03
-wait_for 60 "April is reported again" hubs_count '.numerator == 7'
-
-say "a retirement sends no second early report"
-give low_income
-refused 77 "cannot report the households of 1" on authority member revoke alpha --reason retired
-go_to 2027-06-03 06:00   # After 31 full days, the workshop would count as silent.
-all_counted "May is reported"
-hub_shows 8 exact
-
-say "a correction in the private list leaves no false count either"
-give low_income
-says "has arrived" trac alpha indicators send --yes
-hub_shows 9 at_least
-trac alpha household "5CG8$((100 + devices))SND" public=everyone >/dev/null
-law "after a private correction"
+hub_shows 22 exact
 
 say "at a terminal, --by is one line for each group"
 says "2027-04" at_terminal lille indicators --by month </dev/null
 [ "$(grep -c '^2027-0' "$WORK/out")" = 4 ] || fail "not compact: $(cat "$WORK/out")"
-grep -Eq '^2027-04 +6 +6 +6 +5\b' "$WORK/out" || fail "wrong numbers: $(cat "$WORK/out")"
 says I06 trac lille indicators --by month
 check_all

@@ -51,13 +51,13 @@ give vitre 2026-11-10 6 35
 give vitre 2027-01-10 2 35 low_income
 give brest 2027-01-10 1 29 low_income
 
-say "totals that are not due have a date, and overdue ones have none"
-says 'Atelier du Port (brest): 1 recent hand-over awaits the totals due by 2027-02-03' \
+say "the hub names the workshops whose totals wait, and first those that are overdue"
+says 'Atelier du Port (brest): 1 recent hand-over waits for a total' \
 	trac rennes indicators I03 --month 2027-01
 says '- Atelier de Vitré (vitre): 32 hand-overs of past months' at_terminal rennes indicators
 grep -m 1 -A 1 'these workshops' "$WORK/out" | grep -q vitre || fail "the late workshop is not first"
 says vitre trac rennes indicators I03 --to 2026-11
-lacks 'brest\|due by'
+lacks brest
 exits 0 trac rennes indicators I01
 lacks 'vitre\|brest'
 says brest trac rennes indicators I03 --department 29
@@ -65,7 +65,7 @@ lacks vitre
 says 'Only hubs know' trac vitre indicators I03
 lacks 'past months\|brest'
 enter_web rennes
-says 'Totals overdue' row_of vitre
+says 'Totals waiting' row_of vitre
 says 'Up to date' row_of brest
 
 say "the advice brings the overdue totals"
@@ -76,12 +76,8 @@ wait_for 30 "the totals arrive" json_matches 'all(.workshops[]; .overdue == 0)' 
 says 'Up to date' row_of vitre
 
 say "a recipient without a situation makes I03 a lower bound in every output"
-go_to 2027-02-03 "${nodes[@]}"
+exits 0 trac brest indicators send --yes
 wait_for 60 "the totals arrive" has_reports rennes vitre brest
-go_to 2027-02-11 "${nodes[@]}"
-is_published() { json_matches '.chosen.given == 10' page 'figures.json?period=2026-10'; }
-wait_for 60 "the households are published" is_published
-trac rennes indicators --quiet --publish "$WORK/open" >/dev/null
 for expected in 2026-10:exact 2026-11:at_least; do
 	month=${expected%:*} status=${expected#*:}
 	assert_json ".figures[0] | .value == \"10\" and .status == \"$status\"" \
@@ -90,20 +86,17 @@ for expected in 2026-10:exact 2026-11:at_least; do
 	assert_json "$low" trac vitre report --month "$month" --json
 	assert_json "$low" trac rennes report --month "$month" --json
 	assert_json "$low" trac rennes report --month "$month" --json --pdf "$WORK/$month.pdf"
-	assert_json ".chosen.status.given == \"$status\"" page "figures.json?period=$month&department=R53"
-	python3 - "$WORK/open/indicateurs.csv" "$month" "$status" <<-'END' || fail "the open data"
-		import csv, sys
-		rows = csv.DictReader(open(sys.argv[1], encoding="utf-8-sig"))
-		row, = (r for r in rows if r["periode"] == sys.argv[2] and r["territoire_code"] == "FR")
-		assert row["remis_menages_modestes_statut"] == sys.argv[3], row
-		assert (row["territoire_niveau"], row["territoire_nom"]) == ("pays", "Tout le réseau"), row
-	END
 done
-says '(vitre): 6 devices handed over with no record of the type' trac rennes indicators I03
-says 'Left out of I03: not said to whom = 6' trac rennes indicators explain I03
+says '(vitre): 6 hand-overs lack a detail' trac rennes indicators I03
+says 'Left out of I03: incomplete = 6' trac rennes indicators explain I03
+go_to 2027-02-11 "${nodes[@]}"
+wait_for 60 "the year is published" json_matches '.chosen | .given > 0 and .status.given == "at_least"' \
+	page 'figures.json?period=2026'
+trac rennes indicators --quiet --publish "$WORK/open" >/dev/null
+says ',pays,FR,Tout le réseau,' tr -d '"' <"$WORK/open/indicateurs.csv"
 
-say "the public page has no national target, and marks the secret month"
-says 'A secret month is not zero' page '?lang=en'
+say "the public page has no national target"
+says 'FNE indicator, I03' page '?lang=en'
 lacks '<progress\|>France<'
 says '"The whole network"' page months.csv
 

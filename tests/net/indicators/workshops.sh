@@ -32,7 +32,7 @@ for given in 3:everyone 4:not_known; do
 		public="${given#*:}" department=31 date=2026-01-04
 done
 wait_for 30 "a report that is due is missing" json_matches \
-	'.workshops[0].missing | test("3 hand-overs of past months") and (test("type of recipient") | not)' \
+	'.workshops[0].missing | test("3 hand-overs of past months") and (test("lack a detail") | not)' \
 	trac occitanie workshops 76 --json
 report_households occitanie alpha
 
@@ -45,7 +45,7 @@ for region in 76 Occitanie occitanie; do
 	shows 'Atelier Garonne' ' 2 2 3'
 	shows 'Atelier Garonne' ' 31555 '
 	shows 'Atelier Garonne' '2 devices refurbished without a proved erasure'
-	shows 'Atelier Garonne' '2 devices handed over with no record of the type of recipient'
+	shows 'Atelier Garonne' '2 hand-overs lack a detail that I03 needs'
 	shows 'Atelier Tarn' 'it has recorded nothing'
 	! grep -q 'Atelier Seine' "$WORK/out" || fail "Paris is in Occitanie"
 done
@@ -72,10 +72,6 @@ shows '"collected": 2' '"collected": 2'
 shows '"recorded"' "$(date -u -d '2 days ago' +%Y-%m-02)"
 LANGUAGE=fr trac occitanie workshops 76 >"$WORK/out"
 shows 'Atelier Tarn' "n'a rien enregistré"
-
-say "devices that differ in nothing but their public are told apart"
-trac occitanie workshops --to 2026-01 76 >"$WORK/out"
-shows 'Atelier Garonne' '1 device handed over with no record of the type of recipient'
 
 say "a hand-over whose report is not due is no gap"
 missing=$(trac occitanie workshops 76 --json | jq '.workshops[0].missing')

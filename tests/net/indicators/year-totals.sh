@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # A year whose months 1.5.0 has published as secret gains its remainders after the upgrade. The open
-# data, the pages and signed reports agree, and so do the hubs, also after a restore. Hand-overs
-# without a département count in their workshop's, except in the months that were reported before.
+# data, the pages and public reports agree, and so do the hubs, also after a restore. Nothing is
+# published while a hub is absent. Hand-overs without a département count in their workshop's, except
+# in the months that were reported before.
 # area: indicators
 # cost: waiting
 set -euo pipefail
@@ -24,10 +25,9 @@ publishes() {
 		number=("${number[@]:1}")
 	done
 	assert_json ".since_2023.given == $2" visit "${site[$1]}/figures.json"
-	assert_json "$(reported low_income "$2")" trac "$1" report --year "$year" --json --pdf "$WORK/all.pdf"
+	assert_json "$(reported low_income "$2")" trac "$1" report --year "$year" --json --public
 	assert_json "$(reported low_income_residents "$4")" \
-		trac "$1" report --year "$year" --department 56 --json --pdf "$WORK/56.pdf"
-	rm "$WORK/all.pdf" "$WORK/56.pdf"
+		trac "$1" report --year "$year" --department 56 --json --public
 }
 reported() { say ".figures[] | select(.id == \"$1\").period | .value == \"$2\" and .status == \"at_least\""; }
 
@@ -37,17 +37,13 @@ serial=1000
 
 say "after the upgrade, the year gains its remainders"
 on_day "$next-01-20" authority east vannes
-wait_for 60 "east has counted" has_counted east late "$year-12"
+publish east
+is_cell 'secret secret' "$year" 56
+on_day "$next-01-20" authority east west vannes
+wait_for 60 "east has the count" has_counted east years "$year-12"
 publishes east 70 70 45 20
-shorter_periods | diff "$WORK/before" - || fail "a month or a quarter has changed"
-is_cell '60 at_least' "$year" 56 appareils_mis_a_disposition
-is_cell '96 at_least' "$year" R53 appareils_mis_a_disposition
-is_cell '36 exact' "$year" 29 appareils_mis_a_disposition
-is_cell '15 exact' "$year-T2" 56 appareils_mis_a_disposition
-assert_json '.chosen.status.given_all == "at_least"' \
-	visit "${site[east]}/figures.json?period=$year&department=56"
-assert_json '.chosen.status.given_all == "exact"' \
-	visit "${site[east]}/figures.json?period=$year&department=29"
+# Late totals no longer revise a month, so its zero is not repeated.
+shorter_periods | diff <(sed 's/,0$/,secret/' "$WORK/before") - || fail "a month or a quarter has changed"
 trac east backup "$WORK/saved" --quiet
 
 say "late totals form a further remainder, and only an unreported month is placed"
@@ -57,7 +53,8 @@ say "late totals form a further remainder, and only an unreported month is place
 	lives "$year-03" 1 everyone
 } >"$WORK/events"
 record
-on_day "$next-02-04" "${running[@]}"
+on_day "$next-02-04" authority east vannes
+trac vannes indicators send --yes --quiet
 for hub in authority east; do
 	wait_for 90 "$hub has the late totals" has_given $hub "$year" 114
 	wait_for 90 "$hub has January" has_given $hub "$next" 4
@@ -71,29 +68,24 @@ for name in vannes east; do
 done
 assert_json '.figures[0].denominator == 1' trac east indicators I09d --year "$next" --json
 on_day "$next-02-10" "${running[@]}"
-wait_for 60 "east has counted" has_counted east late "$next-01"
-publishes east 80 80 55 20
-
-say "west is upgraded a month later, and adopts what east has counted"
-on_day "$next-03-10" authority east
-wait_for 60 "east has counted" has_counted east late "$next-02"
-on_day "$next-03-11" authority east west
-wait_for 60 "west has adopted" has_counted west late "$next-02"
-[ "$(table east late)" = "$(table west late)" ] || fail "the tables of late hand-overs differ"
-publishes west 80 80 55 20
+publishes east 70 70 45 20
+on_day "$next-02-11" "${running[@]}" west
+for hub in east west; do
+	wait_for 60 "$hub has the count" has_counted $hub years "$next-01"
+	wait_for 90 "$hub has the late totals" has_given $hub "$year" 114
+	publishes $hub 80 80 55 20
+done
 
 say "east is restored from before the late totals"
-on_day "$next-03-12" authority west
+on_day "$next-02-12" authority west
 mv "$WORK/east/keys" "$WORK/keys"
 rm -r "$WORK/east"
 trac east restore --from "$WORK/saved" --keys "$WORK/keys" >/dev/null
-has_counted east late "$year-12" || fail "the backup lacks the table: $(table east late)"
-on_day "$next-03-13" authority east west
-wait_for 90 "east has adopted" has_counted east late "$next-02"
-[ "$(table east late)" = "$(table west late)" ] || fail "the restored hub has counted alone"
+has_counted east years "$year-12" || fail "the backup lacks the table: $(table east years)"
+on_day "$next-02-13" east west
+wait_for 90 "east has adopted" has_counted east years "$next-01"
+wait_for 90 "east has the late totals" has_given east "$year" 114
+on_day "$next-02-14" authority east west
+wait_for 90 "east has left its quarantine" field_is east quarantine false
 publishes east 80 80 55 20
-for hub in east west; do
-	assert_json 'all(.alerts[]; tostring | contains("households served") | not)' \
-		cat <(trac $hub status --json)
-done
 check_all

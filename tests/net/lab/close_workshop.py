@@ -74,6 +74,7 @@ hub.clock(45 * DAY)
 hub.join(server, hub=True)
 need(lambda: 'hub-1' in pont.linked(), 'pont knows the hub')
 pass_days(80, server, hub, pont)
+pont.trac('indicators', 'send', '--yes')
 expect(wait(lambda: households(hub) == households(server) == 12),
        'a later hub counts the closed workshop', (households(hub), households(server)))
 hub.stop()

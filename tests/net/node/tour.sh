@@ -54,4 +54,4 @@ choose_ports
 { cat "$WORK/bashrc" && commands doc/tour.md | sed "$ports"; } >"$WORK/tour.sh"
 env -C "$WORK/script" PATH="$BIN:$PATH" timeout 150 bash "$WORK/tour.sh" </dev/null &>"$out" ||
 	fail "$(<"$out")"
-grep -q '^I03 .* at least 1' "$out" || fail "the hub has no I03: $(<"$out")"
+grep -q '^I03 .*(FNE) *1$' "$out" || fail "the hub has no I03: $(<"$out")"

@@ -55,10 +55,10 @@ ordered 'sort=name&reverse=1' 'Gamma Beta Alpha'
 ordered sort=given 'Alpha Beta Gamma'
 ordered sort=nonsense 'Beta Gamma Alpha'
 says 'Beta Montpellier (34)' rows ''
-says '1 left without a recorded wipe Totals overdue last contact: today today 1 0 1' rows ''
+says '1 left without a recorded wipe Totals waiting last contact: today today 1 0 1' rows ''
 says 'Gamma Montauban (82) Silent last contact: never never – – –' rows ''
 says '&#60;Alpha&#62; Toulouse (31)' rows ''
-says 'Totals overdue last contact: today today 2 0 2' rows ''
+says 'Totals waiting last contact: today today 2 0 2' rows ''
 says 'aria-sort="descending"><a href="?sort=given&amp;reverse=1"' page '/region?sort=given'
 says "$(LC_ALL=C date -d "$last-15" +%B) 2\"><rect" page /region
 says '<h1>Atelier Beta</h1>' page /region/beta

@@ -154,11 +154,11 @@ counted() { is 200 "$url/figures.json?department=31" && grep -q '"refurbished": 
 # a page keeps figures a hundred times as long as it waited for them
 wait_for 600 "the laptop is counted" counted
 says '"source": "Hub <RhinOcc> & Cie"'
-says '"since_2023": {"given": 1, "given_confirmed": 1, "refurbished": 1'
-is 200 "$url/?department=82&period=$year"
-says '<strong>1</strong> à des ménages modestes'
+says '"since_2023": {"given": null, "given_confirmed": null, "refurbished": 1'
+is 200 "$url/?department=31&period=$year"
+says '<strong>1</strong> remis à des bénéficiaires'
 is 200 "$url/departments.csv"
-says '82,Tarn-et-Garonne,1,1,0,0,1'
+says '31,Haute-Garonne,,,1,1,'
 is 200 "$url/months.csv"
 is 400 "$url/?department=99"
 

@@ -9,7 +9,6 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 confirming never_received
 export TZ=UTC
-late_clock || exit 0
 
 figures() { trac "$1" indicators --member alpha --json --to 2026-11 "${@:3}" >"$WORK/$2.json"; }
 # as_before NODE [--by GROUP]
@@ -23,7 +22,7 @@ says() { grep -q -- "$3" <(trac "$1" show "$2" --json); }
 open_stored shared-households 0.3.0-early
 for node in authority lille; do start $node; done
 given=$(tests/lib/hand_overs.py given "$WORK/events" serial 0)
-for by in "" month destination,public; do figures lille "before$by" ${by:+--by "$by"}; done
+for by in "" month destination; do figures lille "before$by" ${by:+--by "$by"}; done
 trac lille show "$given" --proof "$WORK/old.bundle" >/dev/null
 trac lille indicators --publish "$WORK/published" --from 2026-09 --to 2026-11 >/dev/null
 stop lille # It would keep the counters of that snapshot in its memory.
@@ -46,7 +45,8 @@ wait "$(pid_of alpha)" || true
 start alpha
 is_gone() { ! grep -qs 'ccas-muret\|n-7f3a9c21' "$WORK/$1/store/data.mdb"; }
 for node in lille alpha authority; do wait_for 60 "no file of $node has it" is_gone "$node"; done
-for by in "" month destination,public; do
+trac alpha indicators send --yes --quiet
+for by in "" month destination; do
 	wait_for 60 "the same by $by" as_before lille ${by:+--by "$by"}
 done
 as_before alpha >"$WORK/differ" || fail "alpha counts otherwise: $(<"$WORK/differ")"
@@ -62,7 +62,7 @@ if trac lille indicators --at "$WORK/published" --publish "$WORK/again" 2>"$WORK
 	fail "households are counted that no log has"
 fi
 grep -q 'personal data may have been removed' "$WORK/out" || fail "$(<"$WORK/out")"
-grep -q "in a monthly report\|type of recipient" <(trac lille indicators --at "$WORK/published") ||
+grep -q "for a total\|a detail that I03 needs" <(trac lille indicators --at "$WORK/published") ||
 	fail "who compares the figures is not told what they lack"
 
 say "so they do at a node that was away"
@@ -92,8 +92,7 @@ if says lille 5CGPRICE1 'price_cents\|solidarity_sale' || says lille 5CGPRICE4 p
 	fail "the hub reads a price"
 fi
 says lille 5CGPRICE4 rental || fail "nobody knows that it comes back"
-if same >/dev/null; then fail "the hub knows it before the 3rd"; fi
-export LATE_S=$((32 * 86400))
-for node in lille alpha; do stop "$node" && start "$node" env "LD_PRELOAD=$LATE"; done
+if same >/dev/null; then fail "the hub knows it without a total"; fi
+trac alpha indicators send --yes --quiet
 wait_for 60 "the hub has the sums of prices" same
 check_all

@@ -29,10 +29,10 @@ paper=register
 says '73282932000074'
 says 'opérateur, transporteur'
 says '<td>effacement</td>'
-says 'Ces totaux ne sont pas anonymes'
+says 'Ces totaux ne sont pas toujours anonymes'
 paper=agreement
 says 'ne pas chercher à en déduire la situation'
-says 'peuvent en déduire votre situation'
+says 'peuvent en déduire la situation'
 says '<td>Authority</td>'
 says 'Notice pour les salariés'
 trac alpha privacy nonsense 2>"$WORK/out" && fail "there is no such paper"

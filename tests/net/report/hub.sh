@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A hub reports the network, and its files hide what its publications hide.
+# A hub's report is confidential. Its public report hides what its publications hide.
 # KEEP=DIR keeps the page there.
 # area: report
 # cost: light
@@ -28,36 +28,45 @@ give() { # COUNT MONTH PUBLIC
 	done
 }
 give 3 2025-01 low_income
-give 6 2025-02 low_income
+give 16 2025-02 low_income
 give 5 2025-02 everyone
 trac alpha record --quiet received serial=5CG8123ABC maker=HP origin=external donor_type=company
 report_households authority alpha
 
-report() { trac authority report --from 2025-01 --to 2025-02 --json "$@"; }
-low='[.months[].low_income, (.figures[] | select(.id == "low_income").period),
+report() { trac authority report --year 2025 --json "$@"; }
+low='[.months[0, 1].low_income, (.figures[] | select(.id == "low_income").period),
 	.departments[0].low_income | .value // .status]'
-assert_json "$low == [\"3\", \"6\", \"9\", \"9\"]" report
-assert_json "$low == [\"3\", \"6\", \"9\", \"9\"]" report --member alpha
+own="$low == [\"3\", \"16\", \"19\", \"19\"]"
+assert_json "$own" report --member alpha
 assert_json '.months == []' report --department 34
 
-say "a month with three households is secret in the files, and in every sum"
-assert_json "$low == [\"secret\", \"6\", \"6\", \"unknown\"]" report --pdf "$WORK/hub.pdf"
+say "the signed report has the same numbers, with a line for each workshop"
+assert_json "$own and .confidential
+	and [.workshops[] | [.id, .low_income.value]] == [[\"alpha\", \"19\"]]" report --pdf "$WORK/hub.pdf"
+says 'signed: Authority' trac funder verify "$WORK/hub.pdf" --authority "$VKEY"
+says 'Confidential' pdftotext -l 1 "$WORK/hub.pdf" -
+prints '^600$' stat -c %a "$WORK/hub.pdf" || fail "other users can read the confidential report"
+
+say "the public report has only the rounded count of the year"
+enter_web authority
+publish_years
+assert_json "$low == [\"secret\", \"secret\", \"15\", \"15\"] and (.confidential | not)
+	and (.workshops | length == 0)" report --public --pdf "$WORK/public.pdf"
 json_matches '.figures[] | select(.id == "low_income").period.status == "at_least"' \
 	cat "$WORK/out" || fail "the total is not marked as a minimum"
-says 'signed: Authority' trac funder verify "$WORK/hub.pdf" --authority "$VKEY"
-assert_json "$low | unique == [\"secret\"]" report --member alpha --workbook "$WORK/alpha.xlsx"
+assert_json "$low | unique == [\"secret\"]" report --public --member alpha
 
-say "the page offers territories, and its downloads hide the same numbers"
-enter_web authority
-page() { curl -sf -b "$WORK/jar" "$site/report$1period=2025-01/2025-02&lang=en" "${@:2}"; }
+say "the page offers territories, and both reports"
+page() { curl -sf -b "$WORK/jar" "$site/report$1period=2025-01/2025-12&lang=en" "${@:2}"; }
 says '<option value="m:alpha">Atelier &#60;Alpha&#62;' page '?'
 says '<option value="d:31" selected>Haute-Garonne' page '?of=d:31&'
-says 'To low-income households <strong>9</strong>' page '?'
+says 'To low-income households <strong>19</strong>' page '?'
 page '/workbook?' -o "$WORK/page.xlsx"
-exits 0 tests/lib/book.py "$WORK/page.xlsx"
-grep -q 'January 2025.*secret' "$WORK/out" || fail "January is not secret: $(cat "$WORK/out")"
+says Confidential tests/lib/book.py "$WORK/page.xlsx"
+page '/public?' -o "$WORK/page.pdf"
+says 'They are rounded down' pdftotext "$WORK/page.pdf" -
 if [ "$kept" ]; then
 	page '?' >"$kept/hub.html"
-	cp "$WORK/hub.pdf" "$kept"
+	cp "$WORK"/{hub,public}.pdf "$kept"
 fi
 check_all

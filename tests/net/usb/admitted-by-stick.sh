@@ -53,6 +53,7 @@ grep -q 'trac member admit alpha' "$WORK/out" || fail "$(cat "$WORK/out")"
 says "Atelier alpha) requests admission with the key $key" trac metz members
 alerts metz 'requested admission by USB drive: 1' || fail "trac status does not tell"
 [ "$(sync_of alpha asks)" = true ] || fail "alpha is admitted already"
+[ "$(sync_of alpha unread)" = 0 ] || fail "what metz left for the members counts as damaged"
 
 say "a person admits it, and the member log goes back by the same stick"
 says 'admitted: alpha' trac metz member admit alpha
@@ -60,6 +61,7 @@ if alerts metz 'by USB drive'; then fail "the alert stays"; fi
 [ "$(sync_of metz given)" -gt 0 ] || fail "metz leaves nothing for alpha"
 if listed alpha alpha; then fail "alpha knows already"; fi
 says 'This node is now a member of the network' trac alpha sync "$STICK"
+if grep damaged "$WORK/out"; then fail "a normal admission reports damage"; fi
 listed alpha alpha || fail "alpha does not know that it is a member"
 listed alpha metz || fail "alpha does not know metz"
 

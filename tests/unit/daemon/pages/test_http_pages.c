@@ -17,7 +17,7 @@
 static void answer_figures(uint32_t id)
 {
 	struct facts_row row[] = {
-		{ .month = 2026 * 12, .months = 1, .place = "FR", .number = { 50, 45, 40 } },
+		{ .month = 2026 * 12, .is_year = true, .place = "FR", .number = { 50, 45, 40 } },
 		{ .month = 2026 * 12, .place = "31", .number = { 0, 0, 0, 60, 50, 70 } },
 	};
 	const struct facts_figures g = {
@@ -61,7 +61,7 @@ static void a_crowd_costs_one_question(void **state)
 	for (unsigned i = 0; i < CLIENTS; i++) {
 		const char *heard = http_hear(fd[i]);
 		assert_non_null(strstr(heard, " 200 OK"));
-		assert_non_null(strstr(heard, i % 2 ? "Haute-Garonne" : "2026-01,50,40,60,50"));
+		assert_non_null(strstr(heard, i % 2 ? "Haute-Garonne" : "2026-01,,,60,50"));
 	}
 	fd[0] = http_dial();
 	http_get(fd[0], "/?department=31");

@@ -55,7 +55,9 @@ static const struct {
 	const char *department;
 	unsigned households, others, made;
 } rows[] = {
-	{ MONTH(2025, 3), "31", 100, 50, 50 },
+	{ MONTH(2025, 3), "31", 103, 47, 50 },
+	{ MONTH(2025, 3), "82", 3, 10, 0 },
+	{ MONTH(2025, 3), "2A", 17, 9, 0 },
 	{ MONTH(2026, 3), "2A", 17, 9, 0 },
 	{ MONTH(2026, 3), "31", 30, 20, 60 },
 	{ MONTH(2026, 3), "82", 3, 10, 0 },
@@ -74,10 +76,9 @@ static void row_add(struct facts_figures *g, struct facts_row r)
 
 static void take_told(void *ctx, const struct household_told *t)
 {
-	struct facts_row r = { .month = t->month, .months = t->months, .secret = t->secret };
+	struct facts_row r = { .month = t->month, .is_year = true };
 	memcpy(r.place, t->place, sizeof r.place);
 	memcpy(r.number, t->of, sizeof t->of);
-	r.withdrawn = t->withdrawn;
 	row_add(ctx, r);
 }
 
@@ -85,7 +86,7 @@ static void count(struct facts_figures *g, struct households *h, unsigned month,
 		  unsigned households, unsigned others, unsigned made)
 {
 	struct household_row k = {
-		.month = (uint16_t)month, .given = households + others,
+		.month = (uint16_t)(month / 12 * 12 + 11), .given = households + others,
 		.of = { households, households * 4 / 5, households * 3 / 5 },
 	};
 	struct facts_row r = { .month = (uint16_t)month };
@@ -100,11 +101,11 @@ static void count(struct facts_figures *g, struct households *h, unsigned month,
 
 static void tell(struct facts_figures *g, struct households *now)
 {
-	struct households kept = { .count = 0 };
-	g->told = MONTH(2026, 11);
-	households_keep(&kept, now, g->told, g->threshold);
-	households_tell(&kept, g->told, g->threshold, take_told, g);
-	households_clear(&kept);
+	struct published_tables tables = { 0 };
+	g->told = (uint16_t)households_last(g->made_ms);
+	years_fix(&tables, now, g->told);
+	years_tell(&tables, now, g->threshold, take_told, g);
+	published_tables_clear(&tables);
 	households_clear(now);
 }
 
@@ -139,41 +140,6 @@ static const char *home(const char *query, bool french)
 	page_home(&p, &g, &c);
 	free(g.row);
 	return written();
-}
-
-/* The workshop has reported the corrections, so only the frozen table still has those devices. */
-static void withdrawn_hand_overs_leave_a_published_count(void **state)
-{
-	(void)state;
-	for (unsigned left = 0; left <= 30; left += 15) {
-		struct facts_figures g = { .made_ms = today, .told = MONTH(2026, 11) }, sent;
-		struct households then = { 0 }, kept = { 0 }, now = { 0 };
-		struct buffer bytes = { .max = 4096 };
-		struct choice c;
-		households_add(&then,
-			       &(struct household_row){ MONTH(2026, 3), 0, "31", 30, { 20 } });
-		households_keep(&kept, &then, g.told, 5);
-		if (left)
-			count(&g, &now, MONTH(2026, 3), "31", left - 10, 10, 0);
-		households_tell(&kept, g.told, 5, take_told, &g);
-		households_tell_late(&kept, &now, g.told, take_told, &g);
-		facts_figures_write(&g, &bytes);
-		assert_int_equal(facts_figures_read((struct span){ bytes.data, bytes.used }, &sent),
-				 0);
-		assert_int_equal(choice_parse("period=2026", NULL, &c, &(struct fault){ 0 }), 0);
-		counts_make(&sent, &c, &counts);
-		const struct told *march = &counts.month[2].of[FACTS_GIVEN];
-		assert_int_equal(march->is, left ? left - 10 : 0);
-		assert_int_equal(march->status, left == 30 ? FIGURE_EXACT
-						: left     ? FIGURE_AT_LEAST
-							   : FIGURE_UNKNOWN);
-		households_clear(&then);
-		households_clear(&kept);
-		households_clear(&now);
-		facts_figures_clear(&g);
-		facts_figures_clear(&sent);
-		buffer_clear(&bytes);
-	}
 }
 
 static void foreign_text_is_escaped(void **state)
@@ -248,11 +214,11 @@ static void sums_are_of_what_was_chosen(void **state)
 {
 	(void)state;
 	home("", true);
-	/* The 5 households of April are all its recipients, so the totals omit them. */
-	is_told(&counts.programme, FACTS_GIVEN, 158);
+	/* Only 2025 has ended, and its 123 households are rounded down. */
+	is_told(&counts.programme, FACTS_GIVEN, 120);
 	assert_int_equal(counts.programme.of[FACTS_GIVEN].status, FIGURE_AT_LEAST);
-	is_told(&counts.chosen, FACTS_OUT, 274);
-	is_told(&counts.chosen, FACTS_GIVEN, 158);       /* up to November */
+	is_told(&counts.chosen, FACTS_OUT, 313);
+	is_told(&counts.chosen, FACTS_GIVEN, 120);
 	assert_int_equal(counts.months, 48);
 	home("period=2026&department=31", true);
 	is_told(&counts.chosen, FACTS_OUT, 64);
@@ -263,7 +229,7 @@ static void sums_are_of_what_was_chosen(void **state)
 	assert_true(counts.chosen.of[FACTS_GIVEN].never);
 	home("period=2026-T1&department=31", true);
 	assert_int_equal(counts.months, 3);
-	assert_false(counts.chosen.of[FACTS_GIVEN].never);
+	assert_true(counts.chosen.of[FACTS_GIVEN].never);
 	home("period=2026-12", true);
 	is_told(&counts.chosen, FACTS_OUT, 14);
 	assert_true(counts.chosen.of[FACTS_GIVEN].never);
@@ -275,32 +241,44 @@ static void sums_are_of_what_was_chosen(void **state)
 static void a_region_states_its_own_numbers(void **state)
 {
 	(void)state;
-	const char *page = home("period=2026-03&department=R76", true);
-	assert_non_null(strstr(page, "<title>Occitanie, en mars 2026 – "));
-	is_told(&counts.chosen, FACTS_GIVEN, 41);
-	assert_non_null(strstr(page, "<strong>41</strong> à des ménages modestes"));
+	const char *page = home("period=2025&department=R76", true);
+	assert_non_null(strstr(page, "<title>Occitanie, en 2025 – "));
+	assert_non_null(strstr(page, "<strong>≥\u00a0105</strong> à des ménages modestes "
+				     "(indicateur FNE, I03)"));
 	assert_null(strstr(page, "Corse-du-Sud</a>"));
-	home("period=2026&department=R94", true);
-	is_told(&counts.chosen, FACTS_GIVEN, 17);
+	home("period=2025&department=R94", true);
+	is_told(&counts.chosen, FACTS_GIVEN, 15);
+	page = home("period=2026&department=R76", true);
+	assert_non_null(strstr(page, "Année 2025\u00a0: ≥\u00a0105"));
+	assert_non_null(strstr(page, "Année 2026\u00a0: publié à partir du 10 janvier 2027"));
+}
+
+static void the_downloads_have_the_number_of_the_year(void **state)
+{
+	const struct facts_figures g = { .made_ms = today };
+	(void)state;
+	home("period=", true);
+	const struct page p = begin(true);
+	page_years_csv(&p, &g, &(struct choice){ 0 }, &counts);
+	assert_non_null(strstr(written(), "\r\n2025,120,"));
+	assert_non_null(strstr((const char *)out.data, "\r\n2026,,"));
 }
 
 static void few_households_are_not_told(void **state)
 {
-	const int there = place_find("82"), with = place_find("09"), known = place_find("31");
+	const int there = place_find("82"), known = place_find("31");
 	(void)state;
-	home("period=2026-T1&department=R76", true);
+	home("period=2025&department=R76", true);
 	assert_int_equal(counts.place[there].of[FACTS_GIVEN].status, FIGURE_SECRET);
-	/* the total would tell the one that is missing */
-	assert_true(counts.place[with].of[FACTS_GIVEN].secret);
-	is_told(&counts.place[known], FACTS_GIVEN, 30);
+	is_told(&counts.place[known], FACTS_GIVEN, 100);
 	is_told(&counts.place[there], FACTS_OUT, 13);
 	const struct facts_figures g = { .made_ms = today };
 	struct choice chosen;
 	struct fault f;
-	assert_int_equal(choice_parse("period=2026-T1&department=R76", NULL, &chosen, &f), 0);
+	assert_int_equal(choice_parse("period=2025&department=R76", NULL, &chosen, &f), 0);
 	struct page p = begin(true);
 	page_places_csv(&p, &g, &chosen, &counts);
-	assert_non_null(strstr(written(), "\r\n82,Tarn-et-Garonne,secret,secret,0,0,secret,2026-T1,"
+	assert_non_null(strstr(written(), "\r\n82,Tarn-et-Garonne,secret,secret,0,0,secret,2025,"
 					  "\"Occitanie\",2026-12-20,\"Hub "));
 	assert_non_null(strstr((const char *)out.data,
 			       "\",13,0,0,0,secret,secret,exact,exact,secret,exact,exact,exact,0"));
@@ -309,9 +287,8 @@ static void few_households_are_not_told(void **state)
 	page_places_csv(&p, &g, &chosen, &counts);
 	assert_non_null(strstr(written(), "Code;Département;Remis à des ménages modestes;"));
 	assert_non_null(strstr((const char *)out.data, "\r\n82;Tarn-et-Garonne;secret;"));
-	const char *page = home("period=2026&department=82", true);
+	const char *page = home("period=2025&department=82", true);
 	assert_non_null(strstr(page, ">secret</strong> à des ménages modestes"));
-	/* what is told of its other quarters */
 	p = begin(true);
 	page_json(&p, &g, &chosen, &counts);
 	assert_non_null(strstr(written(), "\"given_told\": 0, \"secret\": [\"given\", "
@@ -466,19 +443,13 @@ static void the_dashboard_opens_where_the_first_hand_overs_are(void **state)
 	(void)state;
 	g.row[0] = (struct facts_row){ MONTH(2026, 10), .place = "31",
 				       .number[FACTS_COLLECTED] = 5 };
-	g.row[1] = (struct facts_row){ MONTH(2026, 12), .number[FACTS_OUT] = 3 };
-	g.row[2] = (struct facts_row){ MONTH(2026, 12), .place = "31", .number[FACTS_OUT] = 1 };
+	g.row[1] = (struct facts_row){ MONTH(2026, 12), .place = "31", .number[FACTS_OUT] = 3 };
 	g.count = 1;
 	assert_non_null(strstr(dashboard(&g, "lang=en"), "<title>Occitanie, from January"));
 	g.count = 2;
 	const char *page = dashboard(&g, "lang=en");
-	assert_non_null(strstr(page, "<title>The whole network, since 2023"));
-	assert_non_null(strstr(page, "<strong>3</strong> given to recipients"));
-	assert_null(strstr(page, "Devices given, by département"));
-	g.count = 3;
-	page = dashboard(&g, "lang=en");
 	assert_non_null(strstr(page, "<title>Occitanie, since 2023"));
-	assert_non_null(strstr(page, "Hand-overs with no known département: 3"));
+	assert_non_null(strstr(page, "<strong>3</strong> given to recipients"));
 	assert_non_null(strstr(page, "Devices given, by département"));
 	facts_figures_clear(&g);
 }
@@ -495,8 +466,7 @@ static void the_dashboard_never_shows_unknown_as_zero(void **state)
 	assert_non_null(strstr(page, "<path class=\"unknown\""));
 	assert_non_null(strstr(page, "<rect class=\"unknown\" x=\""));
 	page = dashboard(&g, "period=2026-12&department=82");
-	assert_non_null(strstr(page, "Remises pas encore attribuées\u00a0: 240"));
-	assert_non_null(strstr(page, ">pas encore connu</strong> remis à des bénéficiaires"));
+	assert_non_null(strstr(page, "Aucun appareil n'est encore compté ici"));
 	assert_null(strstr(page, ">0</strong>"));
 	assert_null(strstr(page, ">0</td>"));
 	facts_figures_clear(&g);
@@ -510,21 +480,21 @@ static uint64_t number_in(const char *text)
 	return n;
 }
 
-/* The default period ends in November, but départements publish households only by quarter. */
+/* Each département rounds its own low-income count down. */
 static void the_table_of_departments_adds_up(void **state)
 {
 	static const char cell[] = "<td class=\"num\">";
 	struct facts_figures g = region();
 	uint64_t sum[2] = { 0 };
 	(void)state;
-	const char *at = strstr(dashboard(&g, NULL), "de janvier à septembre 2026.</small>");
+	const char *at = strstr(dashboard(&g, "period=2025&department=R76"), "par année terminée");
 	assert_non_null(at);
 	for (unsigned i = 0; i < 2 * (OCCITANIE + 1); i++) {
 		at = strstr(at, cell) + strlen(cell);
 		if (i < 2 * OCCITANIE)
 			sum[i % 2] += number_in(at);
 		else
-			assert_int_equal(number_in(at), sum[i % 2]);
+			assert_in_range(number_in(at) - sum[i % 2], 0, i % 2 * 4 * OCCITANIE);
 	}
 	facts_figures_clear(&g);
 }
@@ -564,13 +534,13 @@ static void a_small_network_keeps_its_headline(void **state)
 	};
 	struct households now = { .count = 0 };
 	(void)state;
-	count(&g, &now, MONTH(2026, 2), "31", 3, 0, 3);
-	count(&g, &now, MONTH(2026, 3), "31", 43, 0, 43);
+	count(&g, &now, MONTH(2025, 2), "31", 3, 0, 3);
+	count(&g, &now, MONTH(2025, 3), "31", 43, 0, 43);
 	tell(&g, &now);
 	const char *page = dashboard(&g, NULL);
-	assert_non_null(strstr(page, "<strong>≥\u00a035</strong> à des ménages modestes"));
-	assert_non_null(strstr(page, "<strong>≥\u00a035</strong> appareils"));
-	assert_non_null(strstr(dashboard(&g, "period=2026-02"), ">secret</strong> à des ménages"));
+	assert_non_null(strstr(page, "<strong>≥\u00a040</strong> à des ménages modestes"));
+	assert_non_null(strstr(page, "<strong>≥\u00a040</strong> appareils"));
+	assert_non_null(strstr(dashboard(&g, "period=2025-02"), "Année 2025\u00a0: ≥\u00a040"));
 	free(g.row);
 }
 
@@ -589,7 +559,7 @@ static void every_territory_has_a_map(void **state)
 		assert_true(b.min.x >= 0 && b.max.x <= 640 && b.min.y >= 0 && b.max.y <= 560);
 		if (at.enlarged || i % 4)
 			continue;
-		snprintf(query, sizeof query, "period=2026&department=%s", at.code);
+		snprintf(query, sizeof query, "period=2025&department=%s", at.code);
 		assert_non_null(strstr(dashboard(&g, query), "<path class=\"chosen\" d=\"M"));
 	}
 	facts_figures_clear(&g);
@@ -863,6 +833,7 @@ int main(void)
 		cmocka_unit_test(sums_are_of_what_was_chosen),
 		cmocka_unit_test(a_region_states_its_own_numbers),
 		cmocka_unit_test(few_households_are_not_told),
+		cmocka_unit_test(the_downloads_have_the_number_of_the_year),
 		cmocka_unit_test(silence_is_not_zero),
 		cmocka_unit_test(no_data_make_a_page),
 		cmocka_unit_test(facts_survive_the_way),
@@ -873,7 +844,6 @@ int main(void)
 		cmocka_unit_test(growth_is_shown_only_over_a_fully_recorded_period),
 		cmocka_unit_test(a_small_network_keeps_its_headline),
 		cmocka_unit_test(every_territory_has_a_map),
-		cmocka_unit_test(withdrawn_hand_overs_leave_a_published_count),
 		cmocka_unit_test(a_partly_tested_device_is_not_said_to_work),
 		cmocka_unit_test(a_device_says_what_is_proved),
 		cmocka_unit_test(a_device_is_where_it_is),

@@ -86,11 +86,10 @@ static struct story *live(void)
 
 /* --- figures --- */
 
-#define WAYS 9
+#define WAYS 7
 static const Trac__GroupBy way[WAYS][2] = {
 	{ 0 }, { TRAC__GROUP_BY__BY_MONTH }, { TRAC__GROUP_BY__BY_DEPARTMENT },
-	{ TRAC__GROUP_BY__BY_DESTINATION }, { TRAC__GROUP_BY__BY_PUBLIC },
-	{ TRAC__GROUP_BY__BY_DESTINATION, TRAC__GROUP_BY__BY_PUBLIC },
+	{ TRAC__GROUP_BY__BY_DESTINATION },
 	{ TRAC__GROUP_BY__BY_TYPE }, { TRAC__GROUP_BY__BY_DONOR_TYPE },
 	{ TRAC__GROUP_BY__BY_ORIGIN },
 };
@@ -139,7 +138,7 @@ static void hear(struct figuring *w, struct stated *s, uint8_t number)
 	said.month = 2024 * 12;
 	buffer_init(&b, ENTRY_SIZE_MAX);
 	stated_write(s, &said, &b);
-	assert_false(s->failed || b.failed);
+	assert_false(b.failed);
 	Trac__Event *e = event_open((struct span){ b.data, b.used }, &f);
 	assert_non_null(e);
 	e->has_id = e->has_time_ms = true;
@@ -156,7 +155,7 @@ static void hear(struct figuring *w, struct stated *s, uint8_t number)
 static bool may_differ(enum measure m, unsigned by)
 {
 	const bool delay = m >= MEASURE_DELAY_MEDIAN && m <= MEASURE_DELAY_BASE;
-	return by > 2 && (delay || m == MEASURE_PRESCRIBERS);
+	return m == MEASURE_KEPT || (by > 2 && (delay || m == MEASURE_PRESCRIBERS));
 }
 
 static void compare(struct figuring *a, struct figuring *b, unsigned *compared)
@@ -208,8 +207,9 @@ static void compare_hidden(enum stays what)
 	}
 	assert_in_range(hides, 600, 1200);
 	hidden.month = hidden.year = NULL;
+	stated_add_breakdown(&month, &year, 0);
+	stated_clear(&year);
 	hear(&hidden, &month, 1);
-	hear(&hidden, &year, 2);
 	compare(&clear, &hidden, &compared);
 	assert_in_range(compared, 500, 5000);
 }
@@ -247,11 +247,52 @@ static void a_statement_invents_no_device(void **state)
 	}
 }
 
+static void add_devices(struct stated *s, Trac__DeviceType type, unsigned count)
+{
+	struct contribution c = { COUNT_COVERAGE, .month = 2024 * 12, .number = count };
+	stated_add(s, &c, -1);
+	c.counter = COUNT_DISTRIBUTED;
+	c.device_type = (uint8_t)type;
+	stated_add(s, &c, -1);
+	c.detail = DIST_FNE;
+	stated_add(s, &c, 1);
+}
+
+/* What the rows omit follows from the total, so it must have ten devices too. */
+static void no_row_of_a_breakdown_has_fewer_than_ten_devices(void **state)
+{
+	(void)state;
+	for (unsigned i = 0; i < 14 * 14 * 14; i++) {
+		const unsigned count[] = { [TRAC__DEVICE_TYPE__DESKTOP] = i % 14,
+					   [TRAC__DEVICE_TYPE__LAPTOP] = i / 14 % 14,
+					   [TRAC__DEVICE_TYPE__TABLET] = i / 14 / 14 };
+		struct stated year = { .whole_year = true }, sent = { .count = 0 };
+		unsigned omitted = 0, rows = 0, large = 0, types = 0;
+		for (unsigned type = 1; type < sizeof count / sizeof *count; type++) {
+			add_devices(&year, (Trac__DeviceType)type, count[type]);
+			omitted += count[type];
+			large += count[type] >= 10;
+			types += count[type] > 0;
+		}
+		stated_add_breakdown(&sent, &year, 10);
+		for (const struct stated_row *r = sent.row; r < sent.row + sent.count; r++) {
+			assert_true(!r->device_type || count[r->device_type] >= 10);
+			omitted -= count[r->device_type];
+			rows += r->device_type != 0;
+		}
+		assert_true(rows == 0 || omitted == 0 || omitted >= 10);
+		assert_true(large < types || rows == types);
+		stated_clear(&year);
+		stated_clear(&sent);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(sums_are_those_of_events_in_clear),
 		cmocka_unit_test(and_so_without_prices),
+		cmocka_unit_test(no_row_of_a_breakdown_has_fewer_than_ten_devices),
 		cmocka_unit_test(a_statement_invents_no_device),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

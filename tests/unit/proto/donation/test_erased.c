@@ -273,7 +273,7 @@ static void test_hand_back_restores_the_cycle(void **state)
 	assert_int_equal(l->state, STATE_DISTRIBUTED);
 	assert_int_equal(l->cycle_count, 1);
 	assert_int_equal(l->hand_over_count, 1);
-	assert_true(hand_over_is_fne(l, l->hand_over, false));
+	assert_true(hand_over_is_fne(l, l->hand_over));
 	assert_int_equal(l->cycle->distributed_at, sold.distributed_at);
 	assert_int_equal(l->line[l->handed_back_at].notes, NOTE_NONE);
 	tale_end(s);

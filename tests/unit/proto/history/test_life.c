@@ -15,7 +15,7 @@
 
 static bool is_fne(const struct life *l)
 {
-	return l->hand_over_count > 0 && hand_over_is_fne(l, l->hand_over, false);
+	return l->hand_over_count > 0 && hand_over_is_fne(l, l->hand_over);
 }
 
 static unsigned notes_of(const struct life *l, unsigned line)

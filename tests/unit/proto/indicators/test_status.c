@@ -1,4 +1,4 @@
-/* Tests of the status of indicators, and of the check of another hub's count of households. */
+/* Tests of the status of indicators. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -9,7 +9,6 @@
 #include <cmocka.h>
 
 #include "proto/indicators/internal.h"
-#include "proto/publication/publication.h"
 
 #define MARCH (2026 * 12 + 2)
 #define DAY_MS INT64_C(86400000)
@@ -104,28 +103,6 @@ static void silence_begins_with_the_month_of_the_last_event(void **state)
 	assert_int_equal(STATUS("I01", 5, DEPARTMENT, "31"), FIGURE_EXACT);
 }
 
-static bool is_supported(const char *place, unsigned given, unsigned households)
-{
-	struct household_row here = { MARCH, 0, "31", 20, { 12 } };
-	struct household_row there = { MARCH, MARCH, "", given, { households } };
-	snprintf(there.place, sizeof there.place, "%s", place);
-	const struct households now = { .count = 1, .row = &here };
-	const struct households other = { .until = MARCH, .count = 1, .row = &there };
-	return households_are_supported(&other, 0, &now);
-}
-
-static void another_hub_cannot_change_a_number(void **state)
-{
-	(void)state;
-	assert_true(is_supported("31", 20, 12));
-	assert_true(is_supported("31", 15, 8));
-	assert_false(is_supported("31", 20, 13));
-	assert_false(is_supported("31", 20, 11));
-	assert_false(is_supported("31", 21, 12));
-	assert_false(is_supported("82", 20, 12));
-	assert_false(is_supported("R76", 20, 13));
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -135,7 +112,6 @@ int main(void)
 		cmocka_unit_test_teardown(a_return_lowers_the_bound_where_the_device_can_have_gone,
 					  clear),
 		cmocka_unit_test_teardown(silence_begins_with_the_month_of_the_last_event, clear),
-		cmocka_unit_test(another_hub_cannot_change_a_number),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -19,6 +19,7 @@
 
 #include "proto/calendar/commune.h"
 #include "tests/short.h"
+#include "tests/unit/old_months.h"
 #include "tests/unit/store_help.h"
 
 #define THRESHOLD 5
@@ -95,17 +96,17 @@ static bool is_active(const struct density *like, const char *code)
 }
 
 /* How the year is published. The product has REMAINDERS; the last two must fail. */
-enum year_rule { MONTHS_ONLY, REMAINDERS, WITHOUT_MARGIN, RUNNING_TOTAL };
+enum year_rule { NOTHING_NEW, REMAINDERS, WITHOUT_MARGIN, RUNNING_TOTAL };
 
 struct world {
 	enum year_rule rule;
 	unsigned first_month;              /* the earlier ones are unknown until IMPORT */
 	struct household_row seen[EDITIONS][MONTHS][PLACES];   /* the truth at each edition */
+	unsigned upgrade;                  /* the editions before this one are those of 1.6.0 */
 	unsigned remainders;
-	struct households late_rows;
 	struct disclosure *d;
 	struct household_row truth[MONTHS][PLACES];
-	struct households kept;
+	struct published_tables tables;
 	unsigned since[MONTHS][PLACES];    /* the edition that last took in what came late */
 	unsigned told, late;
 	struct household_told before[MONTHS * PLACES * 4];
@@ -164,8 +165,8 @@ static void take_told(void *ctx, const struct household_told *t)
 {
 	struct world *w = ctx;
 	uint32_t late = 0;
-	for (unsigned i = 0; i < w->kept.count; i++) {
-		const struct household_row *r = &w->kept.row[i];
+	for (unsigned i = 0; i < w->tables.of[TABLE_OF_MONTHS].count; i++) {
+		const struct household_row *r = &w->tables.of[TABLE_OF_MONTHS].row[i];
 		if (r->month == t->month && r->kept == JANUARY + w->edition &&
 		    w->edition > counted_in(w, r->month - JANUARY) &&
 		    (!strcmp(t->place, "FR") || !strcmp(t->place, r->place)))
@@ -246,31 +247,45 @@ static void add_rounded(struct world *w, const struct disclosure_part *part, uns
 				       most > truth ? most : truth);
 }
 
-/* A late row has the changes of its month and place since their previous row. */
-static struct disclosure_part part_of_row(const struct world *w, const struct household_row *r)
+/* Returns the last edition before another one in which a table got a row of that month and place. */
+static unsigned last_row(const struct households *h, unsigned month, const char *code,
+			 unsigned before)
 {
-	const unsigned first = counted_in(w, r->month - JANUARY), edition = r->kept - JANUARY;
-	unsigned since = first;
-	for (unsigned i = 0; i < w->late_rows.count; i++) {
-		const struct household_row *other = &w->late_rows.row[i];
-		if (other->month == r->month && other->kept < r->kept &&
-		    !strcmp(other->place, r->place))
-			since = other->kept - JANUARY;
+	unsigned last = 0;
+	for (unsigned i = 0; i < h->count; i++) {
+		const struct household_row *r = &h->row[i];
+		if (r->month == month && r->kept < JANUARY + before && !strcmp(r->place, code))
+			last = r->kept - JANUARY;
 	}
-	return edition == first ? make_part(0, 0, r->month, r->place) :
-				  make_part(since + 1, edition, r->month, r->place);
+	return last;
+}
+
+/* A row has the changes of a month and its place since their previous row. */
+static struct disclosure_part part_of_row(const struct world *w, const struct household_row *r,
+					  unsigned month)
+{
+	const unsigned first = counted_in(w, month - JANUARY), edition = r->kept - JANUARY;
+	const unsigned late = last_row(&w->tables.of[TABLE_OF_LATE], month, r->place, edition);
+	const unsigned year = last_row(&w->tables.of[TABLE_OF_YEARS], JANUARY + 11, r->place, edition);
+	const unsigned since = year >= first && year > 0 ? year : late;
+	if (edition == first)
+		return make_part(0, 0, month, r->place);
+	if (since == 0 && first >= w->upgrade)
+		return make_part(0, edition, month, r->place);
+	return make_part((since ? since : first) + 1, edition, month, r->place);
 }
 
 /* The public number of devices in one territory that are outside another, up to the threshold. */
 static int64_t few_outside(const struct world *w, const char *around, const char *territory)
 {
 	int64_t given = 0;
-	for (unsigned i = 0; i < w->kept.count + w->late_rows.count; i++) {
-		const struct household_row *r = i < w->kept.count ? &w->kept.row[i] :
-						&w->late_rows.row[i - w->kept.count];
-		if (*r->place != 'R' && area_contains(around, r->place) &&
-		    !area_contains(territory, r->place))
-			given += r->given;
+	for (const struct households *h = w->tables.of; h < w->tables.of + PUBLISHED_TABLES; h++) {
+		for (unsigned i = 0; i < h->count; i++) {
+			const struct household_row *r = &h->row[i];
+			if (*r->place != 'R' && area_contains(around, r->place) &&
+			    !area_contains(territory, r->place))
+				given += r->given;
+		}
 	}
 	return given < THRESHOLD ? given : THRESHOLD;
 }
@@ -288,21 +303,28 @@ static void take_term(void *ctx, const struct year_term *t)
 {
 	struct world *w = ctx;
 	struct disclosure_part part[EDITIONS * MONTHS * PLACES];
+	unsigned count = 0;
 	int64_t given = 0, stored[HOUSEHOLD_NUMBERS] = { 0 };
 	if (!t->rows || t->kept != JANUARY + w->edition)
 		return;
 	for (unsigned i = 0; i < t->rows->count; i++) {
-		part[i] = part_of_row(w, &t->rows->row[i]);
+		const struct household_row *r = &t->rows->row[i];
+		const unsigned edition = r->kept - JANUARY;
+		for (unsigned month = edition < w->upgrade ? r->month : JANUARY; month <= r->month;
+		     month++) {
+			if (counted_in(w, month - JANUARY) <= edition)
+				part[count++] = part_of_row(w, r, month);
+		}
 		given += t->rows->row[i].given;
 		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
 			stored[k] += t->rows->row[i].of[k];
 	}
 	for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++) {
 		if (w->rule == WITHOUT_MARGIN)
-			add_rounded(w, part, t->rows->count, k, given,
+			add_rounded(w, part, count, k, given,
 				    rounded(given, stored[k]), 0);
 		else
-			add_rounded(w, part, t->rows->count, k, given, t->of[k],
+			add_rounded(w, part, count, k, given, t->of[k],
 				    largest_margin(w, t->place));
 	}
 	w->remainders++;
@@ -328,9 +350,9 @@ static void take_running_total(struct world *w, const char *territory)
 
 static void take_year(struct world *w)
 {
-	if (w->rule == REMAINDERS || w->rule == WITHOUT_MARGIN) {
-		remainders_visit(&w->kept, &w->late_rows, JANUARY / 12, THRESHOLD, take_term, w);
-	} else if (w->rule == RUNNING_TOTAL && w->edition % 3 == 2) {
+	if (w->rule != RUNNING_TOTAL) {
+		years_visit(&w->tables, JANUARY / 12, THRESHOLD, take_term, w);
+	} else if (w->edition % 3 == 2) {
 		for (unsigned i = 0; i < PLACES; i++)
 			take_running_total(w, i ? place[i] : "FR");
 	}
@@ -339,8 +361,8 @@ static void take_year(struct world *w)
 /* Who sees all editions may even know what each region has recorded late, and when it was added. */
 static void take_late(struct world *w)
 {
-	for (unsigned i = 0; i < w->kept.count; i++) {
-		const struct household_row *r = &w->kept.row[i];
+	for (unsigned i = 0; i < w->tables.of[TABLE_OF_MONTHS].count; i++) {
+		const struct household_row *r = &w->tables.of[TABLE_OF_MONTHS].row[i];
 		unsigned *since = NULL;
 		if (r->kept != JANUARY + w->edition ||
 		    w->edition == counted_in(w, r->month - JANUARY))
@@ -360,6 +382,18 @@ static void take_late(struct world *w)
 	}
 }
 
+/* The counts of a month that is not published are all secret. */
+static void add_secrets(struct world *w)
+{
+	for (unsigned i = 0; i < MONTHS * PLACES; i++) {
+		const struct household_row *r = &w->truth[i / PLACES][i % PLACES];
+		if (counted_in(w, i / PLACES) != w->edition || !r->given || !*r->place)
+			continue;
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
+			disclosure_add_bound(w->d, k, r->month, r->month, r->place, 0);
+	}
+}
+
 static void edition_make(struct world *w, const struct density *like)
 {
 	struct households now = { .count = 0 };
@@ -376,16 +410,26 @@ static void edition_make(struct world *w, const struct density *like)
 			households_add(&now, r);
 	}
 	memcpy(w->seen[w->edition], w->truth, sizeof w->truth);
-	households_keep(&w->kept, &now, JANUARY + w->edition, THRESHOLD);
-	remainders_keep(&w->late_rows, &w->kept, &now);
+	if (w->edition < w->upgrade) {
+		old_months_count(&w->tables, &now, JANUARY + w->edition, THRESHOLD, true);
+		take_late(w);
+		months_tell(&w->tables.of[TABLE_OF_MONTHS], JANUARY + w->edition, THRESHOLD,
+			    take_told, w);
+	} else {
+		add_secrets(w);
+	}
+	if (w->edition >= w->upgrade && w->rule != NOTHING_NEW) {
+		struct households year = old_months_by_year(&now);
+		years_fix(&w->tables, &year, JANUARY + w->edition);
+		households_clear(&year);
+	}
 	households_clear(&now);
-	take_late(w);
-	households_tell(&w->kept, JANUARY + w->edition, THRESHOLD, take_told, w);
 	take_year(w);
 }
 
 /* Returns how much the two attempts find. */
-static unsigned count_leaks(const struct density *like, unsigned seed, enum year_rule rule)
+static unsigned count_leaks(const struct density *like, unsigned seed, enum year_rule rule,
+			    unsigned upgrade)
 {
 	struct world *w = calloc(1, sizeof *w);
 	unsigned secret;
@@ -393,6 +437,7 @@ static unsigned count_leaks(const struct density *like, unsigned seed, enum year
 	dice_seed(seed);
 	w->d = disclosure_create();
 	w->rule = rule;
+	w->upgrade = upgrade;
 	w->first_month = like->imports ? 3 : 0;
 	for (w->edition = 0; w->edition < EDITIONS; w->edition++) {
 		change_late(w, w->edition, like);
@@ -404,10 +449,9 @@ static unsigned count_leaks(const struct density *like, unsigned seed, enum year
 		printf("%s (seed %u): %u told, %u secret, %u late additions, %u remainders; "
 		       "leaks: %u and %u\n", like->name, seed, w->told, secret / HOUSEHOLD_NUMBERS,
 		       w->late, w->remainders, leaks, aware);
-	assert_true(like->only || secret / HOUSEHOLD_NUMBERS < w->told);
+	assert_true(like->only || w->remainders > 0);
 	disclosure_destroy(w->d);
-	households_clear(&w->kept);
-	households_clear(&w->late_rows);
+	published_tables_clear(&w->tables);
 	free(w);
 	return leaks + aware;
 }
@@ -423,7 +467,8 @@ static void nothing_follows_from_all_editions(void **state)
 	unsigned leaks = 0;
 	(void)state;
 	for (unsigned i = 0; i < sizeof like / sizeof *like; i++)
-		leaks += count_leaks(&like[i], 45 + i, REMAINDERS);
+		leaks += count_leaks(&like[i], 45 + i, REMAINDERS, 0) +
+			 count_leaks(&like[i], 45 + i, REMAINDERS, 3 + 3 * i);
 	assert_int_equal(leaks, 0);
 }
 
@@ -443,50 +488,49 @@ static struct density small_network(unsigned number)
 				 only, 9 * is_calm, number / SMALL_NETWORKS / 2 % 2 };
 }
 
-static void nothing_follows_in_a_network_of_one_to_three_workshops(void **state)
-{
-	(void)state;
-	for (unsigned i = 0; i < SMALL_NETWORKS; i += is_short_run ? 11 : 1) {
-		const struct density like = small_network(i);
-		assert_int_equal(count_leaks(&like, 76 + i, REMAINDERS), 0);
-	}
-}
-
-/* Counts the networks in which the year reveals something that its months and quarters do not. */
-static unsigned count_leaking_years(enum year_rule rule)
+/* Counts the networks that reveal more than they did before their upgrade. */
+static unsigned count_leaking_years(enum year_rule rule, bool began_earlier)
 {
 	const unsigned networks = is_short_run ? SMALL_NETWORKS / 2 : 1000;
-	unsigned leaking = 0, by_months = 0;
+	unsigned leaking = 0, earlier = 0;
 	for (unsigned i = 0; i < networks; i++) {
 		const struct density like = small_network(i);
-		const unsigned leaks = count_leaks(&like, 76 + i, rule);
-		const unsigned before = leaks ? count_leaks(&like, 76 + i, MONTHS_ONLY) : 0;
+		const unsigned upgrade = began_earlier ? 1 + i % (EDITIONS - 1) : 0;
+		const unsigned leaks = count_leaks(&like, 76 + i, rule, upgrade);
+		const unsigned before =
+			leaks && upgrade ? count_leaks(&like, 76 + i, NOTHING_NEW, upgrade) : 0;
 		leaking += leaks > before;
-		by_months += before > 0;
+		earlier += before > 0;
 	}
-	printf("of %u networks, %u leak through their year, and %u through their months\n", networks,
-	       leaking, by_months);
+	printf("of %u networks, %u leak through their year, and %u did before their upgrade\n",
+	       networks, leaking, earlier);
 	return leaking;
 }
 
-/* doc/spec/indicators.md quotes the numbers that these three tests print. */
-static void a_year_reveals_no_more_than_its_months(void **state)
+static void a_year_reveals_no_household(void **state)
 {
 	(void)state;
-	assert_int_equal(count_leaking_years(REMAINDERS), 0);
+	assert_int_equal(count_leaking_years(REMAINDERS, false), 0);
+}
+
+static void a_year_reveals_no_more_than_the_months_before_an_upgrade(void **state)
+{
+	(void)state;
+	assert_int_equal(count_leaking_years(REMAINDERS, true), 0);
 }
 
 static void a_running_total_is_found_to_leak(void **state)
 {
 	(void)state;
-	assert_true(count_leaking_years(RUNNING_TOTAL) > 0);
+	if (!is_short_run)
+		assert_true(count_leaking_years(RUNNING_TOTAL, false) > 0);
 }
 
 static void a_remainder_without_a_margin_is_found_to_leak(void **state)
 {
 	(void)state;
 	if (!is_short_run)
-		assert_true(count_leaking_years(WITHOUT_MARGIN) > 0);
+		assert_true(count_leaking_years(WITHOUT_MARGIN, true) > 0);
 }
 
 static void take_total(void *ctx, const struct household_told *t)
@@ -499,7 +543,7 @@ static struct household_told total_of(unsigned given, unsigned poor)
 {
 	struct household_row r = { JANUARY, JANUARY, "31", given, { poor, poor, poor } };
 	struct household_told total = { .month = 0 };
-	households_tell(&(struct households){ .count = 1, .row = &r }, JANUARY, THRESHOLD,
+	months_tell(&(struct households){ .count = 1, .row = &r }, JANUARY, THRESHOLD,
 			take_total, &total);
 	return total;
 }
@@ -531,7 +575,7 @@ static void late_hand_overs_without_a_place_do_not_uncover_a_month(void **state)
 	};
 	struct household_told total;
 	(void)state;
-	households_tell(&(struct households){ .count = 2, .row = r }, JANUARY + 1, THRESHOLD,
+	months_tell(&(struct households){ .count = 2, .row = r }, JANUARY + 1, THRESHOLD,
 			take_total, &total);
 	assert_true(total.secret);
 	assert_int_equal(total.of[0], 35 + 5);
@@ -593,9 +637,9 @@ int main(void)
 		cmocka_unit_test(what_follows_is_found),
 		cmocka_unit_test(a_running_total_is_found_to_leak),
 		cmocka_unit_test(a_remainder_without_a_margin_is_found_to_leak),
-		cmocka_unit_test(a_year_reveals_no_more_than_its_months),
+		cmocka_unit_test(a_year_reveals_no_household),
+		cmocka_unit_test(a_year_reveals_no_more_than_the_months_before_an_upgrade),
 		cmocka_unit_test(nothing_follows_from_all_editions),
-		cmocka_unit_test(nothing_follows_in_a_network_of_one_to_three_workshops),
 		cmocka_unit_test(the_total_is_the_same_for_all_and_nearly_all),
 		cmocka_unit_test(late_hand_overs_without_a_place_do_not_uncover_a_month),
 	};

@@ -35,7 +35,7 @@ static void it_is_read_as_it_was_written(void **state)
 	const struct span text = { b.data, b.used };
 	for (unsigned last = 0; last < 3; last++) {
 		assert_int_equal(households_read(text, MONTH + last, &h), 0);
-		assert_int_equal(h.until, MONTH + 2);
+		assert_int_equal(h.until, MONTH + last);
 		assert_int_equal(h.count, last + 1);
 		for (unsigned i = 0; i < h.count; i++) {
 			assert_string_equal(h.row[i].place, row[i].place);

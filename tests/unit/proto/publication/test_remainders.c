@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/old_months.h"
 #include "tests/unit/store_help.h"
 
 #define THRESHOLD 5
@@ -19,10 +20,6 @@
 static const char *const places[PLACES] = { "31", "82", "09", "35" };
 static const char *const territories[] = { "FR", "R76", "R53", "31", "82", "09", "35" };
 #define TERRITORIES (sizeof territories / sizeof *territories)
-
-struct hub {
-	struct households kept, late;
-};
 
 /* The hand-overs that reach the hubs before each monthly count. */
 struct year {
@@ -56,16 +53,12 @@ static struct households known_at(const struct year *y, unsigned edition)
 	return now;
 }
 
-static void count(struct hub *h, const struct households *now, unsigned edition)
+static void count(struct published_tables *t, const struct households *now, unsigned edition)
 {
-	households_keep(&h->kept, now, JANUARY + edition, THRESHOLD);
-	remainders_keep(&h->late, &h->kept, now);
-}
-
-static void clear_hub(struct hub *h)
-{
-	households_clear(&h->kept);
-	households_clear(&h->late);
+	struct households year = old_months_by_year(now);
+	if (years_are_due(t, JANUARY + edition))
+		years_fix(t, &year, JANUARY + edition);
+	households_clear(&year);
 }
 
 struct totals {
@@ -76,19 +69,18 @@ static void add_told(void *totals, const struct household_told *t)
 {
 	struct totals *to = totals;
 	for (unsigned i = 0; i < TERRITORIES; i++) {
-		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS && !strcmp(territories[i], t->place);
-		     k++)
-			to->of[i][k] += (int64_t)t->of[k] - t->withdrawn;
+		const bool is_here = t->months == 12 && !strcmp(territories[i], t->place);
+		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS && is_here; k++)
+			to->of[i][k] += t->of[k];
 	}
 }
 
-/* The year as the pages and the open data add it up. */
-static struct totals publish(const struct hub *h, const struct households *now)
+static struct totals publish(const struct published_tables *tables, const struct households *now)
 {
+	struct households year = old_months_by_year(now);
 	struct totals t = { 0 };
-	households_tell(&h->kept, h->kept.until, THRESHOLD, add_told, &t);
-	households_tell_late(&h->kept, now, h->kept.until, add_told, &t);
-	remainders_tell(&h->kept, &h->late, now, THRESHOLD, add_told, &t);
+	years_tell(tables, &year, THRESHOLD, add_told, &t);
+	households_clear(&year);
 	return t;
 }
 
@@ -121,10 +113,10 @@ static void make_small_region(struct year *y)
 static void a_small_region_publishes_nearly_all_of_its_year(void **state)
 {
 	static struct year y;
-	double truth = 0, share[2][3] = { { 0 } };
+	double truth = 0, share[3] = { 0 };
 	(void)state;
 	for (unsigned seed = 0; seed < 200; seed++) {
-		struct hub h = { 0 };
+		struct published_tables h = { 0 };
 		struct households now = { .count = 0 };
 		dice_seed(seed);
 		make_small_region(&y);
@@ -133,24 +125,19 @@ static void a_small_region_publishes_nearly_all_of_its_year(void **state)
 			now = known_at(&y, edition);
 			count(&h, &now, edition);
 		}
-		const struct totals t[2] = { publish(&(struct hub){ .kept = h.kept }, &now),
-					     publish(&h, &now) };
-		for (unsigned i = 0; i < 2; i++) {
-			share[i][0] += (double)t[i].of[0][0];
-			share[i][1] += (double)t[i].of[1][0];
-			share[i][2] += (double)(t[i].of[3][0] + t[i].of[4][0] + t[i].of[5][0]);
-		}
+		const struct totals t = publish(&h, &now);
+		share[0] += (double)t.of[0][0];
+		share[1] += (double)t.of[1][0];
+		share[2] += (double)(t.of[3][0] + t.of[4][0] + t.of[5][0]);
 		truth += (double)true_count(&now, "FR", HOUSEHOLD_ALL);
 		households_clear(&now);
-		clear_hub(&h);
+		published_tables_clear(&h);
 	}
-	for (unsigned i = 0; i < 2; i++)
-		printf("%s remainders: network %.1f %%, region %.1f %%, départements %.1f %%\n",
-		       i ? "with" : "without", 100 * share[i][0] / truth, 100 * share[i][1] / truth,
-		       100 * share[i][2] / truth);
-	assert_true(share[1][0] >= 0.95 * truth);
-	assert_true(share[1][1] >= 0.95 * truth);
-	assert_true(share[1][2] >= 0.90 * truth);
+	printf("network %.1f %%, region %.1f %%, départements %.1f %%\n", 100 * share[0] / truth,
+	       100 * share[1] / truth, 100 * share[2] / truth);
+	assert_true(share[0] >= 0.95 * truth);
+	assert_true(share[1] >= 0.95 * truth);
+	assert_true(share[2] >= 0.90 * truth);
 }
 
 /* --- laws on random years --- */
@@ -187,54 +174,55 @@ struct terms {
 static void add_term(void *terms, const struct year_term *t)
 {
 	struct terms *to = terms;
-	struct household_told told = { .month = 0 };
+	struct household_told told = { .months = 12 };
 	memcpy(told.place, t->place, sizeof told.place);
 	memcpy(told.of, t->of, sizeof told.of);
 	if (t->kept <= to->until)
 		add_told(&to->sum, &told);
 }
 
-static struct totals sum_terms(const struct hub *h, unsigned until)
+static struct totals sum_terms(const struct published_tables *h, unsigned until)
 {
 	struct terms t = { .until = until };
-	remainders_visit(&h->kept, &h->late, JANUARY / 12, THRESHOLD, add_term, &t);
+	years_visit(h, JANUARY / 12, THRESHOLD, add_term, &t);
 	return t.sum;
 }
 
-/* The hub gets its table of late hand-overs at a random time, as after an upgrade. */
+/* The network is upgraded from 1.5.0 or 1.6.0 at a random time. */
 static void a_year_is_a_lower_bound_whose_terms_never_change(void **state)
 {
 	static struct year y;
 	(void)state;
 	for (unsigned seed = 0; seed < 200; seed++) {
-		struct hub h = { 0 };
+		struct published_tables h = { 0 };
 		struct totals before = { 0 };
 		dice_seed(seed);
 		make_disordered(&y);
 		const unsigned upgrade = (unsigned)dice(EDITIONS);
 		for (unsigned edition = 0; edition < EDITIONS; edition++) {
 			struct households now = known_at(&y, edition);
-			households_keep(&h.kept, &now, JANUARY + edition, THRESHOLD);
-			if (edition >= upgrade)
-				remainders_keep(&h.late, &h.kept, &now);
+			if (edition < upgrade)
+				old_months_count(&h, &now, JANUARY + edition, THRESHOLD, seed % 2);
+			else
+				count(&h, &now, edition);
 			const struct totals t = publish(&h, &now);
 			const struct totals earlier = sum_terms(&h, JANUARY + edition - 1);
 			assert_is_bound(&t, &now);
-			if (edition > upgrade || edition < 12)
+			if (edition != upgrade || edition < 12 || seed % 2)
 				assert_memory_equal(&earlier, &before, sizeof before);
 			before = sum_terms(&h, JANUARY + edition);
 			households_clear(&now);
 		}
-		clear_hub(&h);
+		published_tables_clear(&h);
 	}
 }
 
-static void withdrawn_hand_overs_are_subtracted(void **state)
+static void a_year_stays_a_lower_bound_after_corrections(void **state)
 {
 	static struct year y;
 	(void)state;
 	for (unsigned seed = 0; seed < 100; seed++) {
-		struct hub h = { 0 };
+		struct published_tables h = { 0 };
 		struct households now = { .count = 0 };
 		dice_seed(seed);
 		make_disordered(&y);
@@ -245,67 +233,49 @@ static void withdrawn_hand_overs_are_subtracted(void **state)
 		}
 		for (struct household_row *r = now.row; r < now.row + now.count; r++) {
 			const uint32_t gone = (uint32_t)dice(r->of[HOUSEHOLD_SURE] / 2 + 1);
-			r->given -= gone;
+			r->given -= dice(2) ? gone : 0; /* The others are edited. */
 			for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
 				r->of[k] -= gone;
 		}
 		const struct totals t = publish(&h, &now);
-		/* The months miss a withdrawal that a late record offsets. */
-		const struct totals months = publish(&(struct hub){ .kept = h.kept }, &now);
-		for (unsigned i = 0; i < TERRITORIES; i++)
-			assert_true(t.of[i][0] <= true_count(&now, territories[i], 0)
-				    || t.of[i][0] == months.of[i][0]);
+		assert_is_bound(&t, &now);
 		households_clear(&now);
-		clear_hub(&h);
+		published_tables_clear(&h);
 	}
 }
 
-/* The second hub is a month ahead with its entries, and sometimes misses a count. */
-static void a_hub_that_adopts_publishes_the_same(void **state)
+/* A server takes only tables that continue its own, so it never publishes another count. */
+static void only_a_later_count_is_newer(void **state)
 {
 	static struct year y;
 	(void)state;
-	for (unsigned seed = 0; seed < 50; seed++) {
-		struct hub a = { 0 }, b = { 0 };
+	for (unsigned seed = 0; seed < 20; seed++) {
+		struct published_tables t[EDITIONS] = { 0 }, other = { 0 };
 		dice_seed(seed);
 		make_disordered(&y);
-		for (unsigned edition = 0; edition + 1 < EDITIONS; edition++) {
+		for (unsigned edition = 0; edition < EDITIONS; edition++) {
 			struct households now = known_at(&y, edition);
-			struct households ahead = known_at(&y, edition + 1);
-			count(&a, &now, edition);
-			if (dice(3) > 0) {
-				households_adopt(&b.kept, &a.kept);
-				b.kept.until = a.kept.until;
-				assert_true(remainders_adopt(&b.late, &b.kept, &a.late, &a.kept,
-							     &ahead));
-				const struct totals x = publish(&a, &ahead),
-						    z = publish(&b, &ahead);
-				assert_memory_equal(&x, &z, sizeof x);
+			for (unsigned i = edition; i < EDITIONS; i++) {
+				if (edition < seed % 8)
+					old_months_count(&t[i], &now, JANUARY + edition, THRESHOLD,
+							 true);
+				else
+					count(&t[i], &now, edition);
 			}
+			if (edition == EDITIONS - 1)
+				count(&other, &now, edition);
 			households_clear(&now);
-			households_clear(&ahead);
 		}
-		clear_hub(&a);
-		clear_hub(&b);
+		for (unsigned a = 8; a < EDITIONS; a++) {
+			for (unsigned b = 0; b < EDITIONS; b++)
+				assert_int_equal(published_tables_are_newer(&t[a], &t[b]),
+						 a > b || b < seed % 8);
+			assert_true(a < 12 || !published_tables_are_newer(&other, &t[a]));
+		}
+		for (unsigned i = 0; i < EDITIONS; i++)
+			published_tables_clear(&t[i]);
+		published_tables_clear(&other);
 	}
-}
-
-static void a_table_that_overstates_is_refused(void **state)
-{
-	struct household_row first = { JANUARY, JANUARY, "31", 8, { 6 } };
-	struct household_row found = { JANUARY, 0, "31", 28, { 16 } };
-	struct household_row claimed = { JANUARY, JANUARY + 11, "31", 20, { 11 } };
-	const struct households kept = { JANUARY + 11, 1, .row = &first };
-	const struct households now = { 0, 1, .row = &found };
-	const struct households other = { JANUARY + 11, 1, .row = &claimed };
-	struct households late = { .count = 0 };
-	(void)state;
-	assert_false(remainders_adopt(&late, &kept, &other, &kept, &now));
-	assert_int_equal(late.count + late.until, 0);
-	claimed.of[HOUSEHOLD_ALL] = 10;
-	assert_true(remainders_adopt(&late, &kept, &other, &kept, &now));
-	assert_int_equal(late.count, 1);
-	households_clear(&late);
 }
 
 /* --- a reader who knows the rule --- */
@@ -319,11 +289,11 @@ static struct totals publish_with_neighbour(const char *place, unsigned given, u
 		{ JANUARY, 0, "", given, { low_there } },
 	};
 	const struct households now = { .count = 2, .row = row };
-	struct hub h = { 0 };
+	struct published_tables h = { 0 };
 	snprintf(row[1].place, sizeof row[1].place, "%s", place);
 	count(&h, &now, 11);
 	const struct totals t = publish(&h, &now);
-	clear_hub(&h);
+	published_tables_clear(&h);
 	return t;
 }
 
@@ -348,9 +318,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_small_region_publishes_nearly_all_of_its_year),
 		cmocka_unit_test(a_year_is_a_lower_bound_whose_terms_never_change),
-		cmocka_unit_test(withdrawn_hand_overs_are_subtracted),
-		cmocka_unit_test(a_hub_that_adopts_publishes_the_same),
-		cmocka_unit_test(a_table_that_overstates_is_refused),
+		cmocka_unit_test(a_year_stays_a_lower_bound_after_corrections),
+		cmocka_unit_test(only_a_later_count_is_newer),
 		cmocka_unit_test(a_few_neighbours_leave_no_trace),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
