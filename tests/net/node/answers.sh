@@ -42,12 +42,13 @@ wait_for 60 "another node holds all" delivered alpha 8
 seen alpha status
 shows 1 'alpha is running and connected to 1 other node'
 shows 2 'Everything has been sent: 8 events'
-shows 3 'Nothing needs you'
+shows 3 '1 hand-over waits for a total'
+shows 5 'Nothing needs you'
 FRENCH=1 seen alpha status
 shows 1 'alpha fonctionne et est connecté à 1 autre nœud'
 shows 2 'Tout est envoyé.: 8 événements'
 FRENCH=1 seen alpha 'status --detail'
-shows 9 'clé de liaison'
+shows 11 'clé de liaison'
 FRENCH=1 seen alpha peers
 shows 2 '^authority'
 

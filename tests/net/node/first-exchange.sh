@@ -74,5 +74,5 @@ never_pauses 99 record arrived 5CG0000003
 never_pauses 0 record received 5CG0000004
 stop authority
 wait_for 20 "pont is offline" field_is pont nodes 0
-never_pauses 65 record arrived 5CG0000003
+never_pauses 0 record arrived 5CG0000003
 never_pauses 1 join --peer nobody

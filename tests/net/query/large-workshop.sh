@@ -77,11 +77,13 @@ start alpha
 households 536
 assert_json '.different == 0' trac alpha indicators I03 --recompute --json
 
-say "an earlier private database has the old household, and the log still has the correction"
+say "an earlier private database lacks the new household, and the log still has both corrections"
 stop alpha
 cp "$WORK/earlier/bench/private.db" "$db"
 start alpha
-households 537
+households 536
+wait_for 20 "the loss is reported" prints 'has lost its last changes' trac alpha status
+exits 0 trac alpha reload
 check_all
 
 say "the indicators read no row of the saved blocks"
@@ -91,5 +93,5 @@ leaves=$(private_sql alpha "SELECT count(*) FROM dbstat
 	WHERE name = 'recipients' AND pagetype = 'leaf'")
 zero_page_of alpha recipients $((leaves / 2))
 start alpha
-assert_json '.figures[0].numerator == 537' trac alpha indicators I03 --json
+assert_json '.figures[0].numerator == 536' trac alpha indicators I03 --json
 refused 74 'is damaged' trac alpha indicators explain I03

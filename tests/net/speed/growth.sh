@@ -43,13 +43,15 @@ restart() {
 	start alpha ${CLOCK[alpha]} "${@:2}"
 }
 
-# report MONTH ENTRIES [COMMAND...]: restarts, and waits for the report to hubs, which adds ENTRIES
+# report MONTH [COMMAND...]: restarts, and waits for the totals of that month's 3rd
 report() {
-	local size
-	size=$(field alpha own_size)
-	restart "$1" "${@:3}"
-	wait_for 90 "the report has $2 entries" field_is alpha own_size $((size + $2))
+	local before
+	before=$(last_round)
+	restart "$@"
+	wait_for 90 "the totals are sent" has_new_round "$before"
 }
+last_round() { private_sql alpha "SELECT value FROM facts WHERE name = 'totals-round'"; }
+has_new_round() { [ "$(last_round)" != "$1" ]; }
 
 # The command for restart that counts the instructions in one function. It ignores the usual tracd.
 # shellcheck disable=SC2016
@@ -108,9 +110,8 @@ say "the workshop has 80 devices"
 restart 01
 sales OLD 1 40 "$OLD" screen
 sales ALARM 1 40 "$YEAR-01" laptop
-# The first report covers 20 months and 2 years.
-report 02 22
-report 03 1 "${COUNTED[@]}" on_step
+report 02
+report 03 "${COUNTED[@]}" on_step
 note_daemon 'monthly report' 03
 count_alarms 03
 count_page 03
@@ -118,23 +119,16 @@ count_activity
 
 say "old records are imported"
 sales OLD 41 $((40 + ADDED)) "$OLD" screen
-# The changed month and its year are reported again, and their earlier reports are corrected.
-report 04 5
-report 05 1 "${COUNTED[@]}" on_step
+report 04
+report 05 "${COUNTED[@]}" on_step
 note_daemon 'monthly report' 05
 count_alarms 05
 count_activity
 
-say "a month is also reported again if a household changes, or a hand-over is undone"
-exits 0 trac alpha household 5CGOLD10007 public=everyone
-report 06 5
-exits 0 trac alpha record corrected target=OLD10300 reason=did_not_occur
-report 07 5
-
 say "more alarms are raised"
 sales ALARM 41 $((40 + ADDED)) "$YEAR-02" laptop
-restart 07 # The work of the first start after so many events would take minutes under Callgrind.
-count_page 07
+restart 06 # The work of the first start after so many events would take minutes under Callgrind.
+count_page 06
 
 say "pages have each alarm once, also if more alarms than a page have the same time"
 sales SAME 1 60 "$YEAR-03" laptop 0

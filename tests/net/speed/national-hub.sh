@@ -70,10 +70,10 @@ say "the year 2025 takes $COST instructions"
 # A search through the other workshops of a month would exceed this limit.
 ((COST > 100000 && COST < 397 * 12 * 16000)) || fail "the question costs too much, or was not counted"
 
-say "the worker thread makes the monthly count of households"
+say "the worker thread makes the public count of households"
 late_clock || exit 0
 start authority env "LATE_S=$((40 * 86400))" "LD_PRELOAD=$LATE"
 exits 0 trac authority recover --clock --yes
-wait_for 60 "the hub has counted June 2025" prints "^[0-9]* $((2025 * 12 + 5)) " \
-	private_sql authority "SELECT value FROM facts WHERE name = 'households-published'"
+wait_for 60 "the hub has counted 2025" prints "^[0-9]* $((2025 * 12 + 11)) " \
+	private_sql authority "SELECT value FROM facts WHERE name = 'households-years'"
 stop authority

@@ -40,9 +40,9 @@ def by_month(answer):
     return figures
 
 
-def read_figures(node, *options, ids=FLOWS + FATES):
-    """Returns the numbers by indicator and month."""
-    return by_month(node.trac('indicators', *ids, '--by', 'month', *options))
+def read_figures(node, *options, ids=FLOWS + FATES, by='month'):
+    """Returns the numbers by indicator and period."""
+    return by_month(node.trac('indicators', *ids, '--by', by, *options))
 
 
 def read_own_figures(network, shop):
@@ -451,19 +451,23 @@ def laws_of_network(observer, world):
 # --- after all walks of a network ---
 
 def laws_of_households(network, worlds):
-    """The workshops send their monthly totals, and the hub then has the sum of all truths."""
+    """The workshops send their totals, and the hub then has the sum of all truths of each year."""
     network.settle()
     network.report_households()
     ids = exemptions.OF_HOUSEHOLDS
     for shop in SHOPS:
-        said = read_figures(network.nodes['hub'], '--member', shop, ids=ids)
+        said = read_figures(network.nodes['hub'], '--member', shop, ids=ids, by='year')
         # The sales of people.py are dated today and have no truth. The next law covers them.
         walked = {key: number for key, number in said.items()
-                  if key != ('I25', time.strftime('%Y-%m'))}
-        truth = sum((world.figures(shop) for world in worlds), Counter())
+                  if key != ('I25', time.strftime('%Y'))}
+        truth = Counter()
+        for world in worlds:
+            for (name, month), number in world.figures(shop).items():
+                truth[name, month[:4]] += number
         yield from laws_of_figures(walked, truth, ids, 'the hub')
+        own = read_figures(network.nodes[shop], '--member', shop, ids=ids, by='year')
         yield ('agreement: the households at the hub and at the workshop', select(said, *ids),
-               select(read_figures(network.nodes[shop], '--member', shop, ids=ids), *ids))
+               select(own, *ids))
     yield 'no dead end: every page and command works', network.errors, []
 
 

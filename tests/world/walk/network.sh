@@ -27,6 +27,7 @@ late=(env "LATE_S=$((third - EPOCHSECONDS))" "LD_PRELOAD=$LATE")
 {
 	for node in alpha beta hub authority; do stop $node; done
 	for node in authority hub alpha beta; do start $node "${late[@]}"; done
+	for shop in alpha beta; do "${late[@]}" "$BIN/trac" --home "$WORK/$shop" indicators send --yes; done
 	wait_for 120 "the hub has all reports" has_reports hub alpha beta
 } >&2
 echo reported
