@@ -11,6 +11,7 @@
 #include "cli/core/wording/sentences.h"
 #include "cli/terminal/rows.h"
 #include "cli/terminal/wrap.h"
+#include "proto/base/bytes.h"
 #include "proto/device/device.h"
 #include "proto/verdict/verdict.h"
 
@@ -114,7 +115,7 @@ static void add_row(void *context, const struct view *v, const struct number_ver
 static int split_lines(char *text, char **out, unsigned *count, struct fault *f)
 {
 	char *rest;
-	text += strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+	text += text_mark_size(text, strlen(text));
 	for (char *line = strtok_r(text, "\r\n", &rest); line;
 	     line = strtok_r(NULL, "\r\n", &rest)) {
 		line += strspn(line, " \t\"");

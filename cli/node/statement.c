@@ -8,6 +8,7 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/terminal/verb.h"
+#include "proto/base/bytes.h"
 #include "proto/event/check.h"
 #include "proto/wire/unpack.h"
 
@@ -32,8 +33,7 @@ int statement_read_note(const char *path, struct buffer *note, struct fault *f)
 	size_t size = 0;
 	if (file_read(path, note, f) < 0)
 		return -1;
-	const bool has_mark = note->used >= 3 && !memcmp(note->data, "\xef\xbb\xbf", 3);
-	for (size_t i = has_mark ? 3 : 0; i < note->used; i++) {
+	for (size_t i = text_mark_size(note->data, note->used); i < note->used; i++) {
 		if (note->data[i] != '\r')
 			note->data[size++] = note->data[i];
 	}

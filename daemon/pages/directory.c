@@ -8,6 +8,7 @@
 
 #include "daemon/pages/assets.h"
 #include "daemon/pages/communes.h"
+#include "proto/base/bytes.h"
 #include "proto/base/csv_write.h"
 #include "proto/calendar/neighbours.h"
 #include "proto/redaction/name.h"
@@ -15,7 +16,6 @@
 
 /* Further workshops of the neighbouring départements are shown on request. */
 #define NEIGHBOURS_SHOWN 3
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
 struct directory {
 	const struct page *page;

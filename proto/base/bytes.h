@@ -9,6 +9,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* Programs of Windows begin a text with this mark. */
+#define BYTE_ORDER_MARK "\xef\xbb\xbf"
+/* Returns the size of that mark if the text begins with it, and otherwise 0. */
+size_t text_mark_size(const void *text, size_t size);
+
 /* Borrowed bytes. */
 struct span {
 	const uint8_t *data;

@@ -192,3 +192,9 @@ bool text_is_clean(const char *text, size_t size)
 		size -= n;
 	}
 }
+
+size_t text_mark_size(const void *text, size_t size)
+{
+	const size_t mark = strlen(BYTE_ORDER_MARK);
+	return size >= mark && !memcmp(text, BYTE_ORDER_MARK, mark) ? mark : 0;
+}

@@ -4,6 +4,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "proto/base/bytes.h"
+
 /* The characters that end an unquoted word. A slash does not, because of tcp://host:7700. */
 static const char ends[] = " #\"'\t\n\r={}()+,*";
 
@@ -107,8 +109,7 @@ void remarks_blank(char *text)
 
 int text_unmark(char *text, size_t size, struct fault *f)
 {
-	static const char mark[] = "\ufeff";
-	const size_t taken = strncmp(text, mark, strlen(mark)) ? 0 : strlen(mark);
+	const size_t taken = text_mark_size(text, size);
 	if (memchr(text, '\0', size))
 		return fault_set(f, FAULT_CONFIG, "the file is in UTF-16, or is not text. Save it "
 				 "as plain text in UTF-8");

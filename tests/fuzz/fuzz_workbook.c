@@ -49,7 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	close(fd);
 	if (!is_markup)
 		write_workbook(path, data, size);
-	int rc = source_open(&s, path, &f);
+	int rc = source_open(&s, path, NULL, &f);
 	for (unsigned i = 0; rc == 0 && i < s.sheets; i++)
 		rc = source_sheet(&s, i, &f);
 	REQUIRE(rc == 0 || (f.code != FAULT_NONE && f.text[0]));

@@ -276,9 +276,8 @@ static const struct form_step step[] = {
 	{ "row", "model", N_("Model"), .optional = true, .help = UNSAID },
 	{ "row", "date", N_("On which date?"), .optional = true, .help = UNSAID },
 	{ "list", "kind", N_("Have these devices arrived at the workshop?"),
-	  .help = N_("yes: the devices are here, and are recorded as received. no: the donor has "
-		     "only announced the devices, and you import the list again when they arrive. "
-		     "If you do not know, type quit, and nothing is recorded.") },
+	  .help = N_("Devices that are here are recorded as received. If the donor has only "
+		     "announced them, import the list again when they arrive.") },
 	{ "list", "donor_type", N_("Who gave these devices?"),
 	  .help = N_("Your answer records only the type of donor, not a name. The network's "
 		     "indicators count devices by type of donor.") },

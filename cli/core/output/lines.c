@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "proto/base/bytes.h"
+
 int lines_open(struct lines *l, int fd, struct fault *f)
 {
 	*l = (struct lines){ .fd = fd, .text = malloc(LINE_MAX_BYTES) };
@@ -60,6 +62,8 @@ int lines_next(struct lines *l, char **line, size_t *size, struct fault *f)
 	}
 	if (!end && l->start == l->end)
 		return 0;
+	if (l->number == 0)
+		l->start += text_mark_size(l->text + l->start, l->end - l->start);
 	*line = l->text + l->start;
 	*size = (size_t)((end ? end : l->text + l->end) - *line);
 	l->start += *size + (end != NULL);

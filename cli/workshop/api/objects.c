@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "proto/base/bytes.h"
+
 static void skip_spaces(struct span *s)
 {
 	while (s->size && *s->data && strchr(" \t\r\n", *s->data))
@@ -40,7 +42,7 @@ static size_t object_size(struct span s)
 void objects_begin(struct objects *o, struct span body)
 {
 	*o = (struct objects){ .rest = body };
-	take(&o->rest, "\xef\xbb\xbf"); /* the byte order mark of Windows tools */
+	take(&o->rest, BYTE_ORDER_MARK);
 	o->is_array = take(&o->rest, "[");
 }
 

@@ -157,7 +157,7 @@ static int read_untitled(struct proof_choice *p, const char *path, const char *h
 {
 	struct source s;
 	struct csv rows = { 0 };
-	int rc = source_open(&s, path, f);
+	int rc = source_open(&s, path, NULL, f);
 	if (rc == 0 && !s.in)
 		rc = source_sheet(&s, 0, f);
 	if (rc == 0)

@@ -74,7 +74,7 @@ int weights_read(struct weights *w, const char *home, struct fault *f)
 	if (!home_export(home, "usual-weights.csv", path))
 		return fault_set(f, FAULT_CONFIG, "usual-weights.csv is missing. Reinstall the "
 						  "package trac-cli");
-	int rc = source_open(&s, path, f);
+	int rc = source_open(&s, path, NULL, f);
 	if (rc == 0 && !s.in)
 		rc = source_sheet(&s, 0, f);
 	if (rc == 0)

@@ -17,6 +17,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		.date_order = given(a, "date-order"),
 		.map = given(a, "map"),
 		.sheet = given(a, "sheet"),
+		.encoding = given(a, "encoding"),
 		.donor = given(a, "donor"),
 		.donor_name = given(a, "donor-name"),
 		.sensitivity = given(a, "sensitivity"),
@@ -52,6 +53,8 @@ static const struct option_row option[] = {
 	{ "date-order", 0, "ORDER", false,
 	  N_("day-first or month-first, for a file whose dates can be read both ways, such as "
 	     "03/04/2026") },
+	{ "encoding", 0, "NAME", false,
+	  N_("character encoding of a list from MS-DOS (CP850) or an old Mac (MACINTOSH)") },
 	{ "donor", 0, "SIRET", false,
 	  N_("donor of the devices, if the list does not name one; required for certificates") },
 	{ "donor-name", 0, "NAME", false,

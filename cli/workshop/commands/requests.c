@@ -310,6 +310,8 @@ static int run_import(struct context *c, const struct arguments *a, struct fault
 	int rc = dates_parse_option(given(a, "date-order"), &im.dates, f);
 	if (rc == 0 && given(a, "map"))
 		rc = map_read(&im.map, given(a, "map"), f);
+	if (rc == 0 && given(a, "encoding"))
+		rc = fields_set(&im.map.settings, MAP_ENCODING, given(a, "encoding"), f);
 	if (rc == 0)
 		rc = read_words(a->operand + 1, a->count - 1, &im.map.fixed, f);
 	if (rc == 0 && (rc = request_import_run(&im, a->operand[0], f)) == 0)
@@ -408,6 +410,8 @@ static const struct option_row import_options[] = {
 	{ "map", 0, "FILE", false,
 	  N_("a file of lines TITLE -> FIELD, TITLE -> - or FIELD=VALUE") },
 	{ "sheet", 0, "NAME", false, N_("the sheet to read, if several contain a list") },
+	{ "encoding", 0, "NAME", false,
+	  N_("character encoding of a list from MS-DOS (CP850) or an old Mac (MACINTOSH)") },
 	{ "date-order", 0, "ORDER", false,
 	  N_("day-first or month-first, for dates such as 03/11/2026") },
 	{ 0 },

@@ -10,6 +10,7 @@
 #include "cli/core/output/csv.h"
 #include "cli/workshop/export/reuse.h"
 #include "cli/workshop/files/source.h"
+#include "proto/base/bytes.h"
 #include "proto/event/check.h"
 #include "proto/facts/facts.h"
 
@@ -57,7 +58,7 @@ static int take_titles(struct template *t, FILE *in, struct csv *c, struct fault
 	if (!fgets(line, sizeof line, in))
 		return fault_set(f, FAULT_INPUT, "the file is empty");
 	t->separator = find_separator(line);
-	t->is_french = t->separator == ';' && !strncmp(line, "\xef\xbb\xbf", 3);
+	t->is_french = t->separator == ';' && text_mark_size(line, strlen(line));
 	if (csv_open(c, in, t->separator, f) < 0 || csv_next(c, f) < 0)
 		return -1;
 	for (; t->columns < c->cells; t->columns++) {
@@ -161,7 +162,7 @@ int template_open(struct template *t, const char *home, const char *name, bool w
 		buffer_init(&t->cell[i], VALUE_BYTES_MAX);
 	if (find_file(home, name, path, f) < 0)
 		return -1;
-	int rc = source_open(&s, path, f);
+	int rc = source_open(&s, path, NULL, f);
 	if (rc == 0 && !s.in)
 		rc = source_sheet(&s, 0, f);
 	if (rc == 0)

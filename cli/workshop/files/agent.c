@@ -11,13 +11,10 @@
 #define QUESTION_MAX 16384
 /* For inflateInit2(): the largest window, with a header of either zlib or gzip. */
 #define ZLIB_OR_GZIP (MAX_WBITS + 32)
+/* zlib knows after so many bytes whether they are such a header. */
+#define MAGIC_BYTES 2
 
-static bool is_compressed(struct span body)
-{
-	const unsigned header = body.size < 2 ? 0 : body.data[0] * 256U + body.data[1];
-	return header == 0x1f8b || (header >> 8 == 0x78 && header % 31 == 0);
-}
-
+/* Returns 1, 0 if zlib finds no header of its own or of gzip, or -1. */
 static int inflate_body(struct span body, struct buffer *out, struct fault *f)
 {
 	z_stream z = { .next_in = (Bytef *)body.data, .avail_in = (uInt)body.size };
@@ -28,16 +25,22 @@ static int inflate_body(struct span body, struct buffer *out, struct fault *f)
 		z.avail_out = sizeof piece;
 		status = inflate(&z, Z_NO_FLUSH);
 		write_bytes(out, piece, sizeof piece - z.avail_out);
+		/* A gzip file may have several members. */
+		if (status == Z_STREAM_END && z.avail_in > 0)
+			status = inflateReset(&z);
 	}
 	inflateEnd(&z);
+	if (body.size - z.avail_in <= MAGIC_BYTES
+	    && (status == Z_DATA_ERROR || body.size < MAGIC_BYTES))
+		return 0;
 	if (out->failed)
 		return fault_set(f, FAULT_LIMIT, "a report may have at most %d bytes",
 				 (int)out->max);
-	if (status != Z_STREAM_END || z.avail_in > 0)
+	if (status != Z_STREAM_END)
 		return fault_set(
 			f, FAULT_INPUT,
 			"the compressed data is damaged or incomplete. Send the report again");
-	return 0;
+	return 1;
 }
 
 static enum agent_message classify(struct span text)
@@ -61,11 +64,11 @@ int agent_parse(struct span body, size_t max, struct agent_request *out, struct 
 {
 	*out = (struct agent_request){ .content = body };
 	buffer_init(&out->inflated, max);
-	if (is_compressed(body)) {
-		if (inflate_body(body, &out->inflated, f) < 0)
-			return -1;
+	const int is_compressed = inflate_body(body, &out->inflated, f);
+	if (is_compressed < 0)
+		return -1;
+	if (is_compressed)
 		out->content = (struct span){ out->inflated.data, out->inflated.used };
-	}
 	out->message = classify(out->content);
 	return 0;
 }

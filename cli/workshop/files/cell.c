@@ -363,6 +363,19 @@ static const char *word(const struct column *c, const char *text, char room[CELL
 	return room;
 }
 
+/* A postal code begins with its département, but a spreadsheet drops a leading zero. */
+static const char *department_of(const char *text, char room[CELL_VALUE_SIZE])
+{
+	const size_t digits = strspn(text, "0123456789");
+	const unsigned long code = strtoul(text, NULL, 10);
+	if (text[digits] || digits < 4 || digits > 5)
+		return text;
+	if (code / 1000 == 20)
+		return code < 20200 ? "2A" : "2B";
+	snprintf(room, CELL_VALUE_SIZE, "%02lu", code >= 97000 ? code / 100 : code / 1000);
+	return room;
+}
+
 const char *cell_value(const struct column *c, const char *text, char room[CELL_VALUE_SIZE],
 		       struct fault *f)
 {
@@ -378,6 +391,8 @@ const char *cell_value(const struct column *c, const char *text, char room[CELL_
 		return memory(c, text, room);
 	if (c->is.how == HOW_NUMBER)
 		return donor_read_number(text, room);
+	if (!strcmp(c->is.field, "department"))
+		return department_of(text, room);
 	if (c->holds == HOLDS_CENTS)
 		return amount(c, text, f);
 	if (c->holds == HOLDS_DATE)

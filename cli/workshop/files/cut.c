@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/workshop/files/report.h"
+#include "proto/base/bytes.h"
 #include "proto/redaction/leaves.h"
 
 /* A piece of the file. */
@@ -268,7 +269,7 @@ bool report_cut(enum report_format format, uint8_t *text, size_t size)
 {
 	const bool is_wide = size >= 2
 			     && (!memcmp(text, "\xff\xfe", 2) || !memcmp(text, "\xfe\xff", 2));
-	const size_t mark = size >= 3 && !memcmp(text, "\xef\xbb\xbf", 3) ? 3 : 0;
+	const size_t mark = text_mark_size(text, size);
 	if (format == REPORT_PDF || format == REPORT_UNKNOWN || size == 0)
 		return false;
 	if (!is_wide)

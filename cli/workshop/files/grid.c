@@ -10,7 +10,7 @@
 void grid_open(struct grid *g, struct sheet *sheet, FILE *out)
 {
 	*g = (struct grid){ .out = out, .sheet = sheet };
-	sheet->hidden_rows.count = sheet->struck_rows.count = sheet->partly_struck = 0;
+	sheet->hidden_rows.count = sheet->struck_rows.count = sheet->partly_struck_rows.count = 0;
 	buffer_init(&g->row, 2 * CELL_BYTES_MAX);
 }
 
@@ -119,8 +119,8 @@ int grid_row(struct grid *g, unsigned times, struct fault *f)
 			add_row(&s->hidden_rows, g->rows);
 		if (g->struck >= g->filled)
 			add_row(&s->struck_rows, g->rows);
-		else if (g->struck && !s->partly_struck++)
-			s->partly_struck_row = g->rows;
+		else if (g->struck)
+			add_row(&s->partly_struck_rows, g->rows);
 	}
 	buffer_reset(&g->row);
 	g->columns = g->next = g->filled = g->struck = 0;

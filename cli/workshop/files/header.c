@@ -56,6 +56,7 @@ bool header_title(const struct header *h, const struct map *map, unsigned i, str
 			out->how = HOW_NOTE;
 		else if (strcmp(field, "-") != 0)
 			snprintf(out->field, sizeof out->field, "%s", field);
+		out->how = !map->subject && list_is_part_field(field) ? HOW_PART : out->how;
 		return true;
 	}
 	if (map->subject)

@@ -178,8 +178,8 @@ static enum passed list_judge(const struct list *l, const struct column *c, bool
 	if (!c->is.field[0])
 		return c->is.how == HOW_NOTE ? PASSED_NOTE : mapped ? PASSED_MAP
 			: c->is.how == HOW_LOCK ? PASSED_LOCK : PASSED_REMARK;
-	if (c->is.how == HOW_DISK)
-		return PASSED_DISK;
+	if (c->is.how == HOW_DISK || c->is.how == HOW_PART)
+		return c->is.how == HOW_DISK ? PASSED_DISK : PASSED_PART;
 	return !may_repeat(c->is.field) && is_here(l, c->is.field) ? PASSED_TWICE : PASSED_NOT;
 }
 
@@ -273,7 +273,8 @@ static bool names_field(const struct header *h, const struct map *map)
 {
 	struct meaning is;
 	for (unsigned i = 0; i < h->cells; i++) {
-		if (*h->title[i] && header_title(h, map, i, &is) && *is.field && is.how != HOW_DISK)
+		if (*h->title[i] && header_title(h, map, i, &is) && *is.field && is.how != HOW_DISK
+		    && is.how != HOW_PART)
 			return true;
 	}
 	return false;
@@ -348,7 +349,8 @@ int list_open(struct list *l, const char *path, const char *sheet, const struct 
 	struct header h = { .known = 0 };
 	const char *hidden = fields_value(&map->settings, MAP_HIDDEN);
 	*l = (struct list){ .map = map, .skips_hidden = hidden && !strcmp(hidden, "skip") };
-	if (source_open(&l->source, path, f) < 0 || choose_sheet(l, sheet, f) < 0)
+	if (source_open(&l->source, path, fields_value(&map->settings, MAP_ENCODING), f) < 0
+	    || choose_sheet(l, sheet, f) < 0)
 		return -1;
 	int rc = list_find_header(l, &h, f);
 	/* In a joined text, the titles of the second sheet may be among the first rows. */
@@ -374,6 +376,8 @@ void list_close(struct list *l)
 		free(l->column[i].first);
 	}
 	l->columns = 0;
+	free(l->parts.lines.row);
+	l->parts.lines = (struct row_set){ 0 };
 	tabs_clear(l);
 	fields_clear(&l->fixed);
 	csv_close(&l->csv);
@@ -456,6 +460,10 @@ void list_settle(struct list *l)
 	for (struct column *c = l->column; c < l->column + l->columns; c++) {
 		if (c->passed == PASSED_DISK && (!k || (k->tag != TRAC__EVENT__BODY_RECEIVED
 							&& k->tag != TRAC__EVENT__BODY_IDENTIFIED)))
+			c->passed = PASSED_KIND;
+		/* A screen arrives with its computer, but is not wiped or repaired with it. */
+		if (c->passed == PASSED_PART && strcmp(c->is.field, "quantity") != 0
+		    && (!k || !cell_rule(k, "device_type")))
 			c->passed = PASSED_KIND;
 	}
 	list_find_owner(l);

@@ -8,6 +8,7 @@
  *	title.c      what a title means
  *	list.c       opens the list and settles which column is which field
  *	list_rows.c  from rows to fields
+ *	list_parts.c the rows that have several devices
  *	cell.c       reads one cell, and refuses what a spreadsheet spoilt
  *	donors.c     the SIRETs of donors whom lists call by name
  */
@@ -33,6 +34,7 @@ enum passed {
 	PASSED_NOTE,   /* a note on the device: see cli/core/inventory/inventory.h */
 	PASSED_LOCK,   /* It gives an event of its own: see cli/workshop/lists/phones.c. */
 	PASSED_DISK,         /* It gives an event of its own, like a lock. */
+	PASSED_PART,         /* It shows further devices of its row. */
 	PASSED_TWICE,  /* another column is that field */
 	PASSED_KIND,   /* events of this kind have no such field */
 	PASSED_SCOPE,  /* the number of an inventory, but not whose */
@@ -92,6 +94,7 @@ struct list_subject {
 
 struct map {                       /* what a person said of the list; see map.h */
 	const struct list_subject *subject;
+	bool divides_rows;           /* list_next() gives each device of a row in turn. */
 	bool accepts_any_table;      /* A table is opened even if none of its titles is known. */
 	struct fields values;        /* the meanings of cells, with names such as "status:Parti" */
 	struct fields settings;      /* answers that are no fields of events, such as "undated" */
@@ -115,6 +118,16 @@ struct tab {
 	struct header *titles;     /* owned; may be NULL for the only sheet */
 };
 
+/* The devices of a row. Each after the first gets a further line, which list_row_number() omits. */
+struct list_parts {
+	unsigned next, serials;      /* the next one; the number of those in the cell of serial numbers */
+	bool has_screen, is_screen;  /* One more is a screen; and it is the current one. */
+	char *serial;                /* in that cell */
+	char *cell[CSV_COLUMNS_MAX]; /* those of the row */
+	unsigned added;              /* the further lines so far in this reading */
+	struct row_set lines;        /* all of them */
+};
+
 struct list {
 	struct source source;
 	struct csv csv;
@@ -126,6 +139,7 @@ struct list {
 	char separator;
 	unsigned first, header_line;   /* the first and the last row with titles */
 	char above[128];           /* what stands above the titles, shortened; "": nothing */
+	struct quote accented;     /* the first cell that shows how the file was decoded */
 	unsigned hidden;           /* rows that a filter of the workbook hides */
 	bool skips_hidden;         /* The mapping leaves these rows out. */
 	unsigned tabs;             /* the sheets that are read, or among which one must choose */
@@ -146,6 +160,8 @@ struct list {
 	const struct column *loose;    /* older versions read it as a model; or NULL */
 	bool donor_owns;           /* numbers of inventories are those of the donor of the row */
 	const struct column *maker_in;   /* models that begin with their maker; NULL: not needed */
+	struct list_parts parts;
+	unsigned heading;          /* the first line that heads a further donation, or 0 */
 	unsigned line;             /* of the current row */
 	unsigned rows, empty, totals, titles;    /* of this reading; the last three passed over */
 };
@@ -204,6 +220,18 @@ void list_settle(struct list *l);
 
 /* Reads a column as that field from now on, in place of any other column of its tables. */
 void list_assign(struct list *l, struct column *c, const char *field);
+
+/* --- list_parts.c --- */
+
+bool list_is_part_field(const char *field);
+/* Divides the row that was just read, and makes its first device the current row. */
+void list_begin_parts(struct list *l);
+/* Makes the next device the current row. Returns false if there is none. */
+bool list_next_part(struct list *l);
+/* Refuses a row that has another quantity, and describes a screen. `out` may be NULL. */
+int list_finish_part(const struct list *l, struct fields *out, struct fault *f);
+/* Returns the line of the text for a line of the list. */
+unsigned list_text_line(const struct list *l, unsigned line);
 
 /* Returns true for the names of donors whose numbers are in another column. */
 bool column_has_donor_names(const struct column *c);

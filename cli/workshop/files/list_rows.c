@@ -18,6 +18,13 @@ static bool is_blank(const char *text)
 	return !text[strspn(text, " ")];
 }
 
+static bool is_ascii(const char *text)
+{
+	while (*text && (unsigned char)*text < 0x80)
+		text++;
+	return !*text;
+}
+
 static bool row_is_empty(const struct list *l)
 {
 	for (unsigned i = 0; i < l->csv.cells; i++) {
@@ -295,7 +302,7 @@ static void see_other(const struct list *l, struct column *c, const char *text)
 			continue;
 		snprintf(both, sizeof both, "%.60s %.60s", first, text);
 		if (!strchr(text, ' ') && ident_is_several(both))
-			c->other_line = l->line;
+			c->other_line = l->csv.row_line;
 	}
 }
 
@@ -316,7 +323,7 @@ void list_leave_out(const struct list *l, struct column *c, const char *text)
 {
 	if (c->unread++)
 		return;
-	c->unread_line = l->line;
+	c->unread_line = l->csv.row_line;
 	c->unread_text = quote_text(text);
 }
 
@@ -382,8 +389,10 @@ static int take_cell(struct list *l, unsigned i, struct fields *out, struct faul
 	const char *text = resolve_ditto(c, cell_text(c, cell));
 	if (!l->is_read && l->place[i] != NOWHERE) {
 		c->rows++;
-		cell_see(c, text, l->line);
+		cell_see(c, text, l->csv.row_line);
 		see_other(l, c, text);
+		if (*l->source.encoding && !*l->accented.text && !is_ascii(text))
+			l->accented = quote_text(text);
 	}
 	const bool failed = cell_is_error(text);
 	const char *value = c->passed || failed ? text : cell_value(c, text, room, f);
@@ -439,7 +448,7 @@ static int take_row(struct list *l, struct fields *out, struct fault *f)
 		note_filled_columns(l);
 	if (check_width(l, f) < 0 || check_swallowed(l, f) < 0)
 		return -1;
-	int rc = check_merged(l, f);
+	int rc = l->parts.is_screen ? 0 : check_merged(l, f);
 	for (unsigned i = 0; i < l->columns; i++) {
 		if (take_cell(l, i, out, rc < 0 ? &why : f) < 0)
 			rc = -1;
@@ -458,6 +467,8 @@ static int take_row(struct list *l, struct fields *out, struct fault *f)
 	}
 	if (out && take_owner(l, out, &why) < 0)
 		return fault_take(f, why.code, why.text, why.parts);
+	if (list_finish_part(l, out, f) < 0)
+		return -1;
 	if (rc == 0 && !l->reads_struck && list_is_struck(l))
 		return fault_set(f, FAULT_INPUT, "the row is struck through in the workbook. "
 						 "Accept the row to record the device anyway, or "
@@ -469,9 +480,10 @@ static int take_row(struct list *l, struct fields *out, struct fault *f)
 static int skip_sheet_head(struct list *l, struct fault *f)
 {
 	const struct tab *t = list_tab(l, l->line);
-	if (!t || t == l->tab || l->line > t->lines_before + t->titles->line)
+	const unsigned row = list_row_number(l, l->line);
+	if (!t || t == l->tab || row > t->titles->line)
 		return 0;
-	return l->line == t->lines_before + t->titles->line && list_take_titles(l, t->titles, f) < 0
+	return row == t->titles->line && list_take_titles(l, t->titles, f) < 0
 		? -1 : 1;
 }
 
@@ -485,14 +497,39 @@ static bool skip_hidden(struct list *l)
 	return true;
 }
 
+/* A heading such as « Don Mairie de Muret du 03/02/2026 » is no device. */
+static bool skip_heading(struct list *l)
+{
+	const char *text = "";
+	unsigned filled = 0;
+	for (unsigned i = 0; i < l->csv.cells && filled < 2; i++) {
+		filled += !is_blank(l->csv.cell[i]);
+		text = is_blank(text) ? l->csv.cell[i] : text;
+	}
+	if (filled != 1 || l->width < 3 || l->map->subject || !strchr(text, ' ')
+	    || !title_has_word(text, " don dons donation collecte livraison enlevement "))
+		return false;
+	if (!l->rows && !*l->above)
+		snprintf(l->above, sizeof l->above, "%s", text);
+	if (l->rows && !l->heading)
+		l->heading = l->line;
+	return true;
+}
+
 /* Returns 1 at the next row of a device, 0 at the end, or -1. */
 static int find_row(struct list *l, struct fault *f)
 {
+	if (list_next_part(l)) {
+		l->rows++;
+		return 1;
+	}
 	for (;;) {
 		const int rc = csv_next(&l->csv, f);
-		l->line = l->csv.row_line;
-		if (rc == 0)
+		l->line = l->csv.row_line + l->parts.added;
+		if (rc == 0) {
 			l->is_read = true;
+			l->parts.lines.count = l->parts.added;
+		}
 		if (rc == 0 || (rc < 0 && f->code != FAULT_INPUT))
 			return rc;
 		const int is_skipped = skip_sheet_head(l, f);
@@ -508,13 +545,15 @@ static int find_row(struct list *l, struct fault *f)
 			l->totals++;
 			continue;
 		}
-		int titles = rc > 0 && row_is_titles(l) ? 1 : rc > 0 ? begin_table(l, f) : 0;
+		int titles = rc <= 0 ? 0 : row_is_titles(l) || skip_heading(l) ? 1 : begin_table(l, f);
 		titles = rc > 0 && !titles ? skip_headline(l, f) : titles;
 		if (titles < 0)
 			return -1;
 		l->titles += titles > 0;
 		if (!titles && !skip_hidden(l)) {
 			l->rows++;
+			if (rc > 0)
+				list_begin_parts(l);
 			return rc;
 		}
 	}
@@ -550,7 +589,8 @@ int list_again(struct list *l, struct fault *f)
 {
 	l->rows = l->empty = l->totals = l->titles = l->line = l->table = 0;
 	l->width = l->first_width;
-	l->has_full_row = false;
+	l->has_full_row = l->parts.has_screen = l->parts.is_screen = false;
+	l->parts.added = l->parts.serials = 0;
 	for (unsigned i = 0; i < CSV_COLUMNS_MAX; i++)
 		l->place[i] = i < l->width ? i : NOWHERE;
 	for (unsigned i = 0; i < l->columns; i++) {

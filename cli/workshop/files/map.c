@@ -37,7 +37,8 @@ static bool is_setting(const char *name)
 	static const char *const names[] = {
 		MAP_SHEET, MAP_DATE_ORDER, MAP_UNDATED, MAP_WIPE_DATE, MAP_STRUCK, MAP_SIRET,
 		MAP_DONOR_NAME, MAP_DATA, MAP_TAG_NAMES, MAP_AGAIN, MAP_CHANGE_DONOR, MAP_REOPEN,
-		MAP_HIDDEN, MAP_STOCK_EXIT, MAP_IDENTIFIER,
+		MAP_HIDDEN, MAP_STOCK_EXIT, MAP_IDENTIFIER, MAP_ENCODING, MAP_SALES, MAP_REMARKS,
+		MAP_PARTLY_STRUCK,
 	};
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		if (!strcmp(name, names[i]))
@@ -49,13 +50,22 @@ static bool is_setting(const char *name)
 static int take_pair(struct map *m, const char *line, const char *value, bool arrow,
 		     struct fault *f)
 {
-	if (m->subject)
+	if (m->subject && strcmp(line, MAP_ENCODING) != 0)
 		return arrow ? map_add_column(m, line, value, f)
 			     : fields_add(&m->fixed, line, value, f);
 	const char *typed = arrow ? value : line;
-	if (!arrow && is_setting(line))
+	const char *suffix = arrow ? NULL : strstr(line, MAP_COLUMN_OF);
+	if (suffix && strcmp(value, MAP_NO_COLUMN) != 0) {
+		char name[FIELD_NAME_SIZE];
+		snprintf(name, sizeof name, "%.*s", (int)(suffix - line), line);
+		return take_pair(m, value, name, true, f);
+	}
+	if (!arrow && !strcmp(line, MAP_SALES) && !strncmp(value, MAP_COLUMN, strlen(MAP_COLUMN)))
+		return take_pair(m, value + strlen(MAP_COLUMN), "sale_kind", true, f);
+	if (suffix || (!arrow && is_setting(line)))
 		return fields_set(&m->settings, line, value, f);
-	if (arrow && (title_in_register(value, true) || !strcmp(value, MAP_NOTE)))
+	if (arrow && (title_in_register(value, true) || list_is_part_field(value)
+		      || !strcmp(value, MAP_NOTE)))
 		return fields_add(&m->column, line, value, f);
 	const struct action *action = kind_by_name(value) ? NULL : action_typed(value);
 	if (!arrow && !strcmp(line, "kind") && action && action->id != ACTION_REPLACEMENT)
@@ -102,8 +112,7 @@ int map_parse(struct map *m, struct buffer *text, const char *source, struct fau
 	char *rest, *line;
 	unsigned number = 1;
 	write_u8(text, 0);
-	const size_t mark = strncmp((char *)text->data, "\xef\xbb\xbf", 3) ? 0 : 3;
-	for (rest = (char *)text->data + mark; (line = strsep(&rest, "\n")); number++) {
+	for (rest = (char *)text->data; (line = strsep(&rest, "\n")); number++) {
 		if (take_line(m, line, f) < 0)
 			return fault_prefix(f, "%s: line %u", source, number);
 	}
@@ -112,10 +121,17 @@ int map_parse(struct map *m, struct buffer *text, const char *source, struct fau
 
 int map_read(struct map *m, const char *path, struct fault *f)
 {
-	struct buffer b;
-	buffer_init(&b, MAP_BYTES_MAX);
-	const int rc = file_read(path, &b, f) < 0 ? -1 : map_parse(m, &b, path, f);
-	buffer_clear(&b);
+	struct buffer bytes = { .max = MAP_BYTES_MAX }, text = { .max = SIZE_MAX };
+	struct plain p = { 0 };
+	int rc = file_read(path, &bytes, f);
+	if (rc == 0 && plain_decode((struct span){ bytes.data, bytes.used }, NULL, &p, f) < 0)
+		rc = fault_prefix(f, "%s", path);
+	write_bytes(&text, p.text.data, p.text.size);
+	if (rc == 0)
+		rc = map_parse(m, &text, path, f);
+	plain_close(&p);
+	buffer_clear(&bytes);
+	buffer_clear(&text);
 	return rc;
 }
 

@@ -20,6 +20,13 @@
 #define MAP_STRUCK "struck"
 #define MAP_HIDDEN "hidden"
 #define MAP_STOCK_EXIT "exit_in_stock"
+#define MAP_ENCODING "encoding"
+#define MAP_SALES "sales"
+#define MAP_REMARKS "remarks"
+#define MAP_PARTLY_STRUCK "partly_struck"
+/* "public_column=Situation" is another form of "Situation -> public". */
+#define MAP_COLUMN_OF "_column"
+#define MAP_NO_COLUMN "none"
 #define MAP_SIRET "donor_siret"
 #define MAP_DONOR_NAME "donor_name"
 #define MAP_DATA "donor_data"

@@ -19,6 +19,7 @@
 #define TRAC_FILES_REPORT_H
 
 #include "cli/workshop/files/date_order.h"
+#include "cli/workshop/files/plain.h"
 #include "proto/base/bytes.h"
 #include "proto/event/event.h"
 #include "proto/tree/tree.h"
@@ -148,15 +149,10 @@ struct report {
 	struct report_wipe *wipe;      /* owned */
 };
 
-/* A text without byte order mark, in UTF-8 if it was in UTF-16, its lines ended by LF. */
-struct plain {
-	struct span text;
-	uint8_t *own;                  /* the converted text; NULL: text points into the file */
-};
-/* A longer text in UTF-16 is left as it is: no tool writes one. */
+/* No tool writes a longer text, so it is not decoded. */
 #define PLAIN_MAX (16 * 1024 * 1024)
+/* Returns the text of a report. A damaged one is read as it is, because it may show a failure. */
 struct plain plain_open(struct span bytes);
-void plain_close(struct plain *p);
 
 /* Writes x over what a file says of people: who uses the machine and what they call it, their
  * accounts and telephone numbers. It is as long as it was and reads the same. false: there was

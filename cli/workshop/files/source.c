@@ -6,7 +6,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "cli/workshop/files/letters.h"
 #include "cli/workshop/files/markup.h"
 #include "cli/workshop/files/workbook.h"
 
@@ -75,8 +74,11 @@ int source_sheet(struct source *s, unsigned number, struct fault *f)
 		return -1;
 	if (fflush(text) != 0)
 		return fault_set(f, FAULT_IO, "cannot write a temporary file: %s", strerror(errno));
-	s->size = size_of(text);
-	return 0;
+	s->in = plain_decode_file(text, "UTF-8", (char[ENCODING_SIZE]){ 0 }, f);
+	if (s->in != text)
+		fclose(text);
+	s->size = s->in ? size_of(s->in) : 0;
+	return s->in ? 0 : -1;
 }
 
 static bool is_markup(FILE *text)
@@ -88,9 +90,9 @@ static bool is_markup(FILE *text)
 	return markup_has_table((struct span){ head, size });
 }
 
-static int open_text(struct source *s, FILE *in, struct fault *f)
+static int open_text(struct source *s, FILE *in, const char *encoding, struct fault *f)
 {
-	FILE *text = letters_open(in, &s->letters, f);
+	FILE *text = plain_decode_file(in, encoding, s->encoding, f);
 	if (text != in)
 		fclose(in);
 	if (text && is_markup(text)) {
@@ -103,7 +105,7 @@ static int open_text(struct source *s, FILE *in, struct fault *f)
 	return text ? 0 : -1;
 }
 
-int source_open(struct source *s, const char *path, struct fault *f)
+int source_open(struct source *s, const char *path, const char *encoding, struct fault *f)
 {
 	char first[8] = "";
 	*s = (struct source){ .in = NULL };
@@ -138,7 +140,7 @@ int source_open(struct source *s, const char *path, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the file begins with null bytes, so it is not "
 						 "text or was copied incompletely. Copy it again");
 	}
-	return open_text(s, in, f);
+	return open_text(s, in, encoding, f);
 }
 
 static int by_row(const void *a, const void *b)
@@ -157,6 +159,7 @@ void source_close(struct source *s)
 	for (unsigned i = 0; i < s->sheets; i++) {
 		free(s->sheet[i].hidden_rows.row);
 		free(s->sheet[i].struck_rows.row);
+		free(s->sheet[i].partly_struck_rows.row);
 	}
 	if (s->in)
 		fclose(s->in);

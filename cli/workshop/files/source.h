@@ -10,7 +10,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "proto/base/fault.h"
+#include "cli/workshop/files/plain.h"
 
 /* The largest list, as a file or as the text of a sheet: 1,048,576 rows, the most that a
  * spreadsheet has, of 256 bytes. */
@@ -32,13 +32,13 @@ struct sheet {
 	bool lacks_identifier;   /* It is left out, because no column identifies devices. */
 	struct row_set hidden_rows;   /* rows with text that a filter hides */
 	struct row_set struck_rows;   /* rows of which all text is struck out */
-	unsigned partly_struck, partly_struck_row;   /* rows with some such text, and the first */
+	struct row_set partly_struck_rows;
 };
 
 struct source {
 	FILE *in;                /* CSV in UTF-8; can seek; NULL: a workbook, and no sheet chosen */
 	uint64_t size;
-	const char *letters;     /* the character set, when it was converted; else NULL */
+	char encoding[ENCODING_SIZE]; /* from which the file was converted, or "" */
 	FILE *workbook;          /* the workbook as it was given; NULL: CSV */
 	bool is_markup;          /* the workbook is HTML or XML text in UTF-8 */
 	unsigned sheets;
@@ -47,7 +47,7 @@ struct source {
 
 /* path "-": standard input. Of a workbook source_sheet() reads a sheet. source_close() is due also
  * after a failure. */
-int source_open(struct source *s, const char *path, struct fault *f);
+int source_open(struct source *s, const char *path, const char *encoding, struct fault *f);
 /* Reads that sheet, from 0. Line N of the text is row N of the sheet. */
 int source_sheet(struct source *s, unsigned number, struct fault *f);
 bool row_set_has(const struct row_set *s, unsigned row);

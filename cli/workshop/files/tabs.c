@@ -5,6 +5,7 @@
 
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/header.h"
+#include "cli/workshop/files/map.h"
 #include "cli/workshop/files/report.h"
 
 bool tabs_is_report(const struct source *s)
@@ -142,6 +143,7 @@ void tabs_clear(struct list *l)
 const struct tab *list_tab(const struct list *l, unsigned line)
 {
 	unsigned i = l->tabs;
+	line = list_text_line(l, line);
 	while (i > 1 && l->tab[i - 1].lines_before >= line)
 		i--;
 	return i ? &l->tab[i - 1] : NULL;
@@ -149,17 +151,22 @@ const struct tab *list_tab(const struct list *l, unsigned line)
 
 unsigned list_row_number(const struct list *l, unsigned line)
 {
-	return l->tabs > 1 ? line - list_tab(l, line)->lines_before : line;
+	return list_text_line(l, line) - (l->tabs > 1 ? list_tab(l, line)->lines_before : 0);
 }
 
 bool list_is_struck(const struct list *l)
 {
 	const struct tab *t = list_tab(l, l->line);
-	return t && row_set_has(&t->sheet->struck_rows, l->line - t->lines_before);
+	const char *partly = fields_value(&l->map->settings, MAP_PARTLY_STRUCK);
+	const unsigned row = list_row_number(l, l->line);
+	return t
+	       && (row_set_has(&t->sheet->struck_rows, row)
+		   || (partly && !strcmp(partly, "skip")
+		       && row_set_has(&t->sheet->partly_struck_rows, row)));
 }
 
 bool list_is_hidden(const struct list *l)
 {
 	const struct tab *t = list_tab(l, l->line);
-	return t && row_set_has(&t->sheet->hidden_rows, l->line - t->lines_before);
+	return t && row_set_has(&t->sheet->hidden_rows, list_row_number(l, l->line));
 }

@@ -88,6 +88,7 @@ static bool is_listed(const char *title, struct meaning *out)
 			: !strcmp(how, "label") ? HOW_LABEL
 			: !strcmp(how, "note") ? HOW_NOTE : !strcmp(how, "disk") ? HOW_DISK
 			   : !strcmp(how, "added") ? HOW_ADDED
+			   : !strcmp(how, "part") ? HOW_PART
 			   : !strcmp(how, "reset") ? HOW_RESET
 			: out->lock > 0 ? HOW_LOCK : HOW_PLAIN;
 		snprintf(out->field, sizeof out->field, "%s",
@@ -248,6 +249,7 @@ const char *title_like(const char *title)
 		const struct data_row row = data_row(&data_columns, i);
 		const char *const *cell = row.cell;
 		if (strcmp(cell[CELL_FIELD], "-") && strcmp(cell[CELL_HOW], "disk")
+		    && strcmp(cell[CELL_HOW], "part")
 		    && strcmp(cell[CELL_HOW], "added") && is_like(title, cell[CELL_TITLE]))
 			return cell[CELL_TITLE];
 	}

@@ -18,6 +18,7 @@ enum how {
 	HOW_RESET,        /* Its cells state whether a phone was reset. */
 	HOW_RESULT,          /* Its cells state whether a wipe succeeded. */
 	HOW_DISK,            /* Its cells describe a disk, as "disk2.type" does. */
+	HOW_PART,            /* Its cells show further devices: see list_parts.c. */
 	HOW_ADDED,           /* Version 1.2.0 did not read it, so older ids lack its field. */
 	HOW_LOCK,         /* Its cells state whether a device has a lock. */
 };

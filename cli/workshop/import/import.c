@@ -932,6 +932,7 @@ static int take_request(struct import *i, const struct import_request *q, bool i
 	i->option.date = q->date;
 	i->option.map = q->map;
 	i->option.sheet = q->sheet;
+	i->option.encoding = q->encoding;
 	i->answers = q->answers;
 	i->dry = q->is_dry_run;
 	i->own_disks = q->own_disks;

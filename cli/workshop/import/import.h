@@ -53,7 +53,8 @@ struct import_request {
 	int count;
 	const char *date; /* for the files without one: a date, or "mtime" */
 	const char *date_order;
-	const char *map;                                      /* the path of a mapping */
+	const char *map; /* the path of a mapping */
+	const char *encoding;
 	const char *sheet, *donor, *donor_name, *sensitivity; /* only for a single list */
 	/* The answers of a person who sees the questions of a single list, or NULL. */
 	const struct map *answers;

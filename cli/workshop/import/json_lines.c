@@ -7,7 +7,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lines.h"
 #include "cli/core/output/text.h"
-#include "cli/workshop/files/letters.h"
+#include "cli/workshop/files/plain.h"
 #include "cli/workshop/import/amounts.h"
 #include "cli/workshop/import/exported.h"
 #include "cli/workshop/import/machine_import.h"
@@ -117,11 +117,6 @@ static int take_exported(struct reading *r, const json_t *exported, unsigned lin
 static int take_line(struct reading *r, const char *text, size_t size, unsigned line,
 		     struct fault *f)
 {
-	/* PowerShell and editors of Windows begin a file with a byte order mark */
-	if (line == 1 && size >= 3 && !memcmp(text, "\xef\xbb\xbf", 3)) {
-		text += 3;
-		size -= 3;
-	}
 	while (size && (text[size - 1] == '\r' || text[size - 1] == ' '))
 		size--;
 	if (!size || exported_is_cursor(text, size))
@@ -137,7 +132,7 @@ static int take_line(struct reading *r, const char *text, size_t size, unsigned 
 
 static int read_lines(struct reading *r, struct fault *f)
 {
-	const char *set;
+	char encoding[ENCODING_SIZE];
 	FILE *in = fopen(r->file->path, "re");
 	struct lines l;
 	char *line;
@@ -146,9 +141,7 @@ static int read_lines(struct reading *r, struct fault *f)
 	if (!in)
 		return fault_set(f, FAULT_IO, "cannot be opened");
 	/* PowerShell writes UTF-16 with ">" */
-	FILE *text = letters_open(in, &set, f);
-	if (text)
-		rewind(text);
+	FILE *text = plain_decode_file(in, r->i->option.encoding, encoding, f);
 	int rc = text ? lines_open(&l, fileno(text), f) : -1;
 	while (rc == 0 && (got = lines_next(&l, &line, &size, f)) != 0)
 		rc = got < 0 ? -1 : take_line(r, line, size, l.number, f);

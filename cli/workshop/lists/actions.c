@@ -1,17 +1,28 @@
 /* Reads the rows of a list of events that use the words of trac record, or that omit details. */
+#include <ctype.h>
 #include <string.h>
 
 #include "cli/core/actions/actions.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/lists/internal.h"
 #include "proto/base/shell.h"
 
 /* --- the columns --- */
 
+/* A spreadsheet begins each title with a capital. */
+static const char *field_of(const struct column *c, char field[FIELD_NAME_SIZE])
+{
+	snprintf(field, FIELD_NAME_SIZE, "%s", c->title);
+	*field = (char)tolower((unsigned char)*field);
+	return field;
+}
+
 static bool is_action_field(const struct column *c)
 {
-	return c->passed == PASSED_UNKNOWN && c->filled && statement_is_field(c->title);
+	char field[FIELD_NAME_SIZE];
+	return c->passed == PASSED_UNKNOWN && c->filled && statement_is_field(field_of(c, field));
 }
 
 static struct column *find_action_column(struct list *l)
@@ -19,7 +30,7 @@ static struct column *find_action_column(struct list *l)
 	for (struct column *c = l->column; c < l->column + l->columns; c++) {
 		if (!c->passed && !strcmp(c->is.field, "kind"))
 			return c;
-		if (c->passed == PASSED_UNKNOWN && !strcmp(c->title, "action")
+		if (c->passed == PASSED_UNKNOWN && title_equal(c->title, "action")
 		    && !list_has(l, "kind") && list_has(l, "date"))
 			return c;
 	}
@@ -39,7 +50,9 @@ int actions_find_columns(struct list *l, struct fault *f)
 	if (got < 0)
 		return -1;
 	while ((got >= 0 || f->code == FAULT_INPUT) && (got = list_next(l, NULL, f)) != 0) {
-		const char *word = list_text(l, (unsigned)(words - l->column));
+		char text[TEXT_MAX + 1];
+		snprintf(text, sizeof text, "%s", list_text(l, (unsigned)(words - l->column)));
+		const char *word = cell_text(words, text);
 		if (got < 0 || kind_by_name(word))
 			continue;
 		has_action |= action_typed(word) != NULL;
@@ -51,11 +64,14 @@ int actions_find_columns(struct list *l, struct fault *f)
 	if (words->passed)
 		list_assign(l, words, "kind");
 	for (struct column *c = l->column; c < end; c++) {
+		char field[FIELD_NAME_SIZE];
+		field_of(c, field);
+		c->may_be_empty |= has_action && !c->is.exact && !strcmp(c->is.field, "maker");
 		if (!is_action_field(c)
-		    || (!has_action && strcmp(c->title, STATED_FAILED) != 0
-			&& strcmp(c->title, FIELD_CONFIRM) != 0))
+		    || (!has_action && strcmp(field, STATED_FAILED) != 0
+			&& strcmp(field, FIELD_CONFIRM) != 0))
 			continue;
-		list_assign(l, c, c->title);
+		list_assign(l, c, field);
 		c->is.how = HOW_ADDED;
 	}
 	return 0;

@@ -32,13 +32,11 @@ struct contents {
 	bool has_statuses;                 /* It has different ones. */
 	unsigned later, same_day, earlier; /* the dates after, on and before their row's arrival */
 	unsigned contradictions;           /* the denials in rows that have the date of a wipe */
-	unsigned confirmations, strays;    /* the cells that say yes, in those rows and in others */
-	unsigned before_exit, without_exit; /* the dates before their row's exit, and without one */
-	unsigned of_stock;                  /* the dates in rows whose status is the stock */
-	const struct contents *rival;       /* the column that suits its field better, or NULL */
-	bool differs;                       /* A cell states something else than that column's. */
-	bool is_mapped;                     /* by the user, not by this file */
-	bool is_of_disk;                    /* The title names the disk or its wipe. */
+	unsigned strays;                   /* the cells that say yes in other rows */
+	const struct contents *rival;      /* the column that suits its field better, or NULL */
+	bool differs;                      /* A cell states something else than that column's. */
+	bool is_mapped;                    /* by the user, not by this file */
+	bool is_of_disk;                   /* The title names the disk or its wipe. */
 	struct column *as_date;
 };
 
@@ -46,7 +44,6 @@ struct survey {
 	struct list_plan *plan;
 	struct list *list;
 	struct contents *of, *end;
-	const struct contents *status; /* the best column of statuses, or NULL */
 	struct hashtable serials; /* the hashes of the serial numbers, if the list has one date */
 	unsigned repeats;
 	struct cached_day {
@@ -216,8 +213,6 @@ static int compare_row(struct survey *s, struct fault *f)
 {
 	const int64_t arrival = read_field(s, "arrived_on");
 	const int64_t from = arrival ? arrival : read_field(s, "created_on");
-	const int64_t lent = read_field(s, "lent_on"),
-		      left = lent ? lent : read_field(s, "left_on");
 	const bool is_wiped = read_field(s, "wiped_on") != 0;
 	unsigned dated = 0;
 	for (struct contents *c = s->of; c < s->end; c++) {
@@ -226,16 +221,10 @@ static int compare_row(struct survey *s, struct fault *f)
 		c->later += day > from;
 		c->same_day += day && day == from;
 		c->earlier += day && day < from;
-		c->before_exit += day && day < left;
-		c->without_exit += day && !left;
-		const char *status = day && !c->field ? register_known_status(cell_of(s, s->status))
-						      : NULL;
-		c->of_stock += status && !strcmp(status, "stock");
 		c->differs = c->differs || (c->rival && *text && contradicts_rival(s, c, text));
 		if (c->denials && !c->field && *text) {
 			const bool is_yes = !strcmp(cell_result(text), "success");
 			c->contradictions += is_wiped && is_denial(text);
-			c->confirmations += is_wiped && is_yes;
 			c->strays += !is_wiped && is_yes;
 		}
 		dated += c->dates > 0;
@@ -338,17 +327,15 @@ static struct contents *find_gift_date(struct survey *s)
 		       : gift;
 }
 
-static void doubt(struct survey *s, struct contents *c, enum question_need need, const char *field,
-		  const char *ask)
+static void doubt(struct survey *s, struct contents *c, const char *field, const char *ask)
 {
-	doubt_column(s->plan, (unsigned)(c - s->of), need, field, ask);
+	doubt_column(s->plan, (unsigned)(c - s->of), field, ask);
 	c->field = NULL;
 }
 
 static bool is_doubted(const struct survey *s, const struct contents *c)
 {
-	const struct column_doubt *d = &s->plan->reading.doubt[c - s->of];
-	return d->ask || d->waived;
+	return s->plan->reading.doubt[c - s->of].ask != NULL;
 }
 
 static uint64_t score(const struct survey *s, const struct contents *c)
@@ -409,7 +396,6 @@ static int survey_columns(struct survey *s, struct contents **gift, struct fault
 	for (struct contents *c = s->of; c < s->end; c++) {
 		const struct contents *best = c != *gift ? find_best(s, c) : c;
 		c->rival = best != c && best != *gift ? best : NULL;
-		s->status = is_among(c->field, " status ") ? best : s->status;
 	}
 	return visit_rows(s, most, compare_row, f);
 }
@@ -439,7 +425,8 @@ static struct contents *find_results(const struct survey *s)
 
 static bool is_unread(const struct column *c)
 {
-	return c->passed ? c->passed != PASSED_MAP && !(c->passed == PASSED_NOTE && c->is.is_mapped)
+	return c->passed ? c->passed != PASSED_MAP && c->passed != PASSED_PART
+				   && !(c->passed == PASSED_NOTE && c->is.is_mapped)
 			 : !strcmp(c->is.field, "result");
 }
 
@@ -459,17 +446,14 @@ static void doubt_results(struct survey *s, const struct contents *results)
 		if (results ? c->denials && (names_wipe || (names_result && !results->is_mapped))
 			    : (names_wipe && c->answers + c->denials)
 				      || (names_result && c->cells)) {
-			doubt(s, c, NEED_ANSWER, "wipe_result", ASK_RESULTS);
+			doubt(s, c, "wipe_result", ASK_RESULTS);
 			continue;
 		}
 		/* A column that says yes where there is no wipe has no results. */
 		if (results || (c->strays && has_dates) || !(c->failures || c->contradictions))
 			continue;
-		const bool is_like_results = c->confirmations && 2 * c->answers > c->cells;
-		if (is_like_results || !s->plan->reading.is_register)
-			doubt(s, c, NEED_ANSWER, "wipe_result", ASK_RESULTS);
-		else if (2 * c->answers > c->cells)
-			doubt(s, c, NEED_PERSON, "wipe_result", ASK_RESULTS);
+		if (2 * c->answers > c->cells || !s->plan->reading.is_register)
+			doubt(s, c, "wipe_result", ASK_RESULTS);
 	}
 }
 
@@ -566,17 +550,16 @@ static void doubt_titles(struct survey *s, struct contents *gift)
 		has_tests |= title_has_word(title, TEST_WORDS);
 		if (!c->is_mapped && c->cells && is_among(c->field, " lent_on ")
 		    && spelling_may_mean_ready(title))
-			doubt(s, c, NEED_ANSWER, NULL,
+			doubt(s, c, NULL,
 			      N_("Is this the day of a loan, or the day on which the device was ready?"));
 	}
 	/* « Résultat » is that of the wipe only beside its date, and in a list without tests. */
 	const bool has_wipes = find_field(s, " wiped_on ") != NULL;
 	if (results && !results->is_mapped && !strcmp(results->field, "result") && results->cells
 	    && (has_tests || !has_wipes))
-		doubt(s, results, has_wipes ? NEED_ANSWER : NEED_PERSON, "wipe_result",
-		      ASK_RESULTS);
+		doubt(s, results, "wipe_result", ASK_RESULTS);
 	if (gift && gift->later > gift->earlier && !find_field(s, " left_on ") && !has_status(s))
-		doubt(s, gift, NEED_ANSWER, "given_on", ASK_STEP);
+		doubt(s, gift, "given_on", ASK_STEP);
 }
 
 /* Asks about each column that would lose its field to another one, unless an answer has decided. */
@@ -590,14 +573,14 @@ static void doubt_rivals(struct survey *s)
 			continue;
 		if ((c->differs && (is_shared || !c->rival->is_mapped))
 		    || (is_shared && column->passed == PASSED_TWICE && c->exits))
-			doubt(s, c, NEED_ANSWER,
-			      is_among(c->field, " wipe_result ") ? c->field : NULL, ASK_RIVAL);
+			doubt(s, c, is_among(c->field, " wipe_result ") ? c->field : NULL,
+			      ASK_RIVAL);
 		else if (c->differs && !overlaps(s, c, c->rival))
-			doubt(s, c, NEED_PERSON, c->field, ASK_RIVAL);
+			doubt(s, c, c->field, ASK_RIVAL);
 		else if (price && price != column && !price->is.is_mapped && price->filled
 			 && (is_among(c->field, " price ")
 			     || !strcmp(column->is.field, "price_cents")))
-			doubt(s, c, NEED_ANSWER, "price", ASK_RIVAL);
+			doubt(s, c, "price", ASK_RIVAL);
 	}
 }
 
@@ -616,7 +599,7 @@ static void doubt_statuses(struct survey *s)
 					  && !title_has_word(column->title, OTHER_WORDS));
 		if (is_named && c->words && !c->is_mapped && !is_doubted(s, c)
 		    && !(may_be_condition && has_exits))
-			doubt(s, c, NEED_ANSWER, "status",
+			doubt(s, c, "status",
 			      N_("This column may state what became of the devices. What does it contain?"));
 	}
 }
@@ -643,31 +626,18 @@ static struct missing_steps find_missing_steps(const struct survey *s)
 	};
 }
 
-/* A script need not answer about a column that can only hold wipes, as no device becomes erased
- * without it. */
-static enum question_need judge_unknown(const struct survey *s, const struct contents *c,
-					const struct missing_steps *lacks)
+static bool may_be_step(const struct contents *c, const struct missing_steps *lacks)
 {
-	const bool names_wipe = title_has_word(column_of(s, c)->title, WIPE_WORDS);
 	if (c->exits && strcmp(c->status, "given") != 0 && lacks->status)
-		return NEED_ANSWER;
-	if (2 * c->answers > c->cells) {
-		const bool may_be_exit = lacks->status && lacks->exit_date;
-		if ((may_be_exit && find_field(s, EXIT_DATES)) || (lacks->wipe && names_wipe))
-			return NEED_ANSWER;
-		return may_be_exit || lacks->wipe ? NEED_PERSON : NEED_NOTHING;
-	}
+		return true;
+	if (2 * c->answers > c->cells)
+		return (lacks->status && lacks->exit_date) || lacks->wipe;
 	if (2 * c->dates <= c->cells)
-		return NEED_NOTHING;
-	if (lacks->arrival)
-		return NEED_ANSWER;
-	if (!c->later && !c->same_day)
-		return NEED_NOTHING;
-	const bool lacks_exit = lacks->exit_date || lacks->other_exit_dates;
-	if ((lacks_exit && !c->of_stock && !c->before_exit) || (lacks->wipe_date && names_wipe)
-	    || (lacks->return_date && !c->before_exit && !c->without_exit))
-		return NEED_ANSWER;
-	return lacks_exit || lacks->wipe_date || lacks->return_date ? NEED_PERSON : NEED_NOTHING;
+		return false;
+	return lacks->arrival
+	       || ((c->later || c->same_day)
+		   && (lacks->exit_date || lacks->other_exit_dates || lacks->wipe_date
+		       || lacks->return_date));
 }
 
 /* Asks about the unknown columns that may hold a step which the list otherwise lacks. */
@@ -681,13 +651,10 @@ static void doubt_unknown(struct survey *s)
 		    || (title_has_word(column->title, OTHER_WORDS) && !names_wipe)
 		    || title_has_word(column->title, TITLE_PLANS))
 			continue;
-		const enum question_need need = column->passed == PASSED_UNKNOWN
-							? judge_unknown(s, c, &lacks)
-							: NEED_NOTHING;
-		if (need != NEED_NOTHING)
-			doubt(s, c, need, NULL, ASK_STEP);
+		if (column->passed == PASSED_UNKNOWN && may_be_step(c, &lacks))
+			doubt(s, c, NULL, ASK_STEP);
 		else if (lacks.wipe && (names_wipe || (c->is_of_disk && c->answers)))
-			doubt(s, c, NEED_PERSON, "wipe_result", ASK_RESULTS);
+			doubt(s, c, "wipe_result", ASK_RESULTS);
 	}
 }
 
@@ -698,7 +665,10 @@ static void note_candidates(struct survey *s)
 		const struct column *column = column_of(s, c);
 		const bool is_unknown = column->passed == PASSED_UNKNOWN;
 		s->plan->reading.topic[c - s->of] = column_find_topic(column);
-		if (2 * c->amounts > c->cells && (is_unknown || column->passed == PASSED_REMARK))
+		if (column->passed == PASSED_REMARK && title_has_word(column->title, " cp postal "))
+			s->plan->reading.doubt[c - s->of].candidate = "department";
+		else if (2 * c->amounts > c->cells
+			 && (is_unknown || column->passed == PASSED_REMARK))
 			s->plan->reading.doubt[c - s->of].candidate = "price";
 		else if (is_unknown && 2 * c->words > c->cells
 			 && !title_has_word(column->title, OTHER_WORDS))

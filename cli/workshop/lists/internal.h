@@ -54,8 +54,7 @@ struct list_reading {
 	const char *missing; /* the first field that the rows need and lack, or NULL */
 	int donor_type;      /* the type that is then proposed, or 0 */
 	struct column_doubt {
-		const char *ask;    /* NULL unless the column needs an answer */
-		const char *waived; /* the question that a script need not answer, or NULL */
+		const char *ask; /* NULL unless the column needs an answer */
 		const char *proposal;
 		const char *
 			candidate; /* the column's possible field if no other one has it, or NULL */
@@ -150,7 +149,6 @@ struct list_plan {
 enum question_need {
 	NEED_NOTHING, /* The question is settled if it has an answer, and otherwise optional. */
 	NEED_OFFER,   /* A person is asked once. */
-	NEED_PERSON,  /* A person must answer, but a script need not. */
 	NEED_ANSWER,
 };
 
@@ -175,10 +173,9 @@ struct fault *question_refusal(struct list_plan *plan);
 /* Returns the fault for a further warning about the list. */
 struct fault *plan_warning(struct list_plan *plan);
 #define ASK_RIVAL N_("Another column seems to have the same meaning. What does this one contain?")
-/* Makes a question of a column, with NEED_PERSON or NEED_ANSWER. `ask` is untranslated, and
+/* Makes a question of a column. `ask` is untranslated, and
  * `field`, which the column may have, can be NULL. */
-void doubt_column(struct list_plan *plan, unsigned at, enum question_need need, const char *field,
-		  const char *ask);
+void doubt_column(struct list_plan *plan, unsigned at, const char *field, const char *ask);
 /* Doubts the columns that may have a field which rows lack. Returns true if any is in doubt. */
 bool doubt_lacking_field(struct list_plan *plan, const char *field, const char *ask);
 /* The arguments are words and their translated labels, and end with NULL. */
@@ -276,6 +273,8 @@ void row_make_plain(struct fields *l);
 #define LIST_DISKS_MAX 4
 /* Adds the cells of the current row that describe disks, as "disk1.type" and so on. */
 int row_take_disks(const struct list *l, struct fields *row, struct fault *f);
+/* Returns true if the row has the serial number of that disk. */
+bool row_names_disk(const struct fields *row, unsigned disk);
 /* Adds one of those disks to an event, if the row has it. They are numbered from 0. */
 int row_add_disk(const struct fields *row, unsigned disk, struct fields *event, struct fault *f);
 bool row_has_identifier(const struct fields *row, Trac__IdentifierKind kind, const char *value,
@@ -361,7 +360,10 @@ void known_clear(struct list_plan *i);
 #define WIPE_WORDS \
 	" effacement efface effacee effacees effacer wipe wiped wiping erase erased erasure nwipe " \
 	"shredos dban blanchiment formatage "
-#define DISK_WORDS " disque disques disk hdd ssd "
+#define SERIAL_WORDS " serie serial sn "
+#define PART_WORDS \
+	" batterie battery chargeur charger carte board chassis memoire memory ram cpu bios licence storage drive "
+#define DISK_WORDS " disque disques disk dd hdd ssd "
 #define FAILURE_WORDS " echec chec echoue echouee rate erreur failed fail failure error "
 /* The titles with these words are about something else than a stay. */
 #define TEST_WORDS " test tests teste diagnostic controle audit "
@@ -373,13 +375,16 @@ void known_clear(struct list_plan *i);
 
 enum remark_kind {
 	REMARK_NONE,
-	REMARK_PLAIN,   /* any remark on a wipe that has only a date */
+	REMARK_PLAIN,   /* any remark beside a wipe */
 	REMARK_FAILURE, /* a failure that is probably of something else */
-	REMARK_DENIAL,  /* The wipe is not signed without an answer. */
+	REMARK_DENIAL,  /* It is probably about the wipe. */
+	REMARK_DISK,    /* The row has no wipe, and its disk may be gone. */
 };
 enum column_topic column_find_topic(const struct column *c);
 /* `is_implied` is true if the wipe of the cell's row has only a date. */
 enum remark_kind remark_judge(const char *text, enum column_topic topic, bool is_implied);
+/* The same for a row without a wipe. */
+enum remark_kind remark_judge_unwiped(const char *text, enum column_topic topic);
 
 /* --- columns.c --- */
 
@@ -392,6 +397,8 @@ int columns_propose(struct list_plan *plan, struct fault *f);
 int missing_plan_identifier(struct list_plan *plan, struct fault *f);
 /* Adds the questions about the fields that all rows need. */
 int missing_plan_fields(struct list_plan *plan, struct fault *f);
+/* Asks for the one day on which the rows of a register arrived. */
+void missing_ask_arrival(struct list_plan *plan);
 /* Gives all rows the date of --date, unless they have one. */
 int missing_take_date(struct list_plan *plan, struct fault *f);
 

@@ -473,7 +473,8 @@ static int ask_change_donor(struct list_plan *i, const struct fields *l, const c
 	snprintf(ask, sizeof ask, _("This list is already recorded with the donor %s. Change the "
 				    "donor to %s?"), other, fields_value(l, "donor"));
 	question_add(i, (struct list_question){
-		MAP_CHANGE_DONOR, has_serials ? NEED_PERSON : NEED_ANSWER, ask,
+		MAP_CHANGE_DONOR, has_serials && !i->request->is_attended ? NEED_NOTHING : NEED_ANSWER,
+		ask,
 		_("Answer yes to replace the recorded donor with the donor that you have just "
 		  "specified. Each device still counts as received once. If you answer no, nothing "
 		  "changes."), .choices = choices_of("yes", _("yes"), "no", _("no"), NULL) });
@@ -555,11 +556,21 @@ struct row_model {
 	char model[48], tag[48], imei[IMEI_SIZE];
 };
 
+/* An inventory number tells two devices apart, even if it is not recorded. */
+static const char *find_tag(const struct list *list, const struct fields *row)
+{
+	for (unsigned k = 0; k < list->columns; k++) {
+		if (list->column[k].passed == PASSED_SCOPE && *list_text(list, k))
+			return list_text(list, k);
+	}
+	return fields_value(row, "asset_tag");
+}
+
 /* One of both rows is false, or the maker gave one serial to several. */
 int known_compare_row(struct list_plan *i, const struct fields *l, struct fault *f)
 {
 	const struct column *c = list_column(&i->list, "model");
-	const char *serial = fields_value(l, "serial"), *tag = fields_value(l, "asset_tag");
+	const char *serial = fields_value(l, "serial"), *tag = find_tag(&i->list, l);
 	const char *model = c && !c->is.exact ? fields_value(l, "model") : NULL;
 	const char *imei = fields_value(l, "imei");
 	if (!serial || (!model && !tag && !imei) || i->known.serials.count == COMPARED_MAX)
@@ -582,7 +593,7 @@ int known_compare_row(struct list_plan *i, const struct fields *l, struct fault 
 	/* without memory the row is recorded as it is */
 	if (!first && ARRAY_MORE(i->known.row_model, i->known.serials.count, i->known.row_models)) {
 		struct row_model *row = &i->known.row_model[i->known.serials.count];
-		row->line = i->list.line;
+		row->line = i->list.csv.row_line;
 		snprintf(row->model, sizeof row->model, "%.47s", model ? model : "");
 		snprintf(row->tag, sizeof row->tag, "%.47s", tag ? tag : "");
 		snprintf(row->imei, sizeof row->imei, "%.15s",
@@ -822,7 +833,7 @@ int known_find_list(struct list_plan *i, struct fault *f)
 		 date_text(b->at_ms, b->zone_minutes, q->french, day),
 		 number_text(b->rows, q->french, n));
 	const char *answer = question_add(i, (struct list_question){
-		MAP_REOPEN, NEED_PERSON, ask,
+		MAP_REOPEN, q->is_attended ? NEED_ANSWER : NEED_NOTHING, ask,
 		_("Answer yes to go through the questions about the list again, for example to "
 		  "record a new arrival or another donor. If you answer no, nothing changes."),
 		.choices = choices_of("yes", _("yes"), "no", _("no"), NULL) });
@@ -1011,7 +1022,7 @@ void old_rows_see(struct list_plan *i, const struct fields *l)
 	const unsigned names = i->known.olds ? names_of(l, name) : 0;
 	for (unsigned k = 0; k < i->known.olds; k++) {
 		struct old_row *old = &i->known.old[k];
-		const bool is_place = !old->names && old->is_of_file && old->line == i->list.line;
+		const bool is_place = !old->names && old->is_of_file && old->line == i->list.csv.row_line;
 		if (!old->is_done && (is_place || is_named(old, name, names)))
 			old->is_done = row_agrees(i, old, l, is_place);
 	}

@@ -23,7 +23,7 @@
 /* The options of trac import that concern a list. A text is NULL if it is not given. */
 struct lists_options {
 	const char *map; /* the path of a mapping */
-	const char *sheet, *date, *donor_name;
+	const char *sheet, *date, *donor_name, *encoding;
 	char donor[SIRET_SIZE + 1];
 	int sensitivity;
 	bool again, no_names;
@@ -100,7 +100,8 @@ int lists_report(struct list_plan *plan, struct fault *f);
 	"\"history\": {\"questions\": [{\"field\", \"cell\", \"ask\", \"choices\",\n" \
 	"   \"proposal\", \"asks_siret\"}],\n" \
 	"  \"counts\": {\"in_stock\": N, \"sold\": N, \"given\": N, \"lent\": N,\n" \
-	"   \"recycled\": N, \"alarms\": N, \"erased_by_result\": N, \"erased_by_date\": N, ...},\n" \
+	"   \"recycled\": N, \"alarms\": N, \"I01\": N, \"I02\": N, \"I03\": N,\n" \
+	"   \"erased_by_result\": N, \"erased_by_date\": N, ...},\n" \
 	"  \"corrections\": [{\"line\": N, \"device\", \"kind\", \"withdrawn\",\n" \
 	"   \"changes\": [{\"field\", \"label\", \"from\", \"to\"}]}],\n" \
 	"  \"unsupported\": [{\"indicators\", \"why\"}]}"

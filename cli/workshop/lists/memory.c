@@ -334,8 +334,14 @@ static void write_columns(const struct list_plan *plan, struct buffer *out)
 
 static void write_reading(const struct list_plan *plan, struct buffer *out)
 {
-	static const char *const kept[] = { MAP_UNDATED, MAP_WIPE_DATE, MAP_STRUCK,
-					    MAP_STOCK_EXIT };
+	static const char *const kept[] = { MAP_UNDATED,
+					    MAP_WIPE_DATE,
+					    MAP_STRUCK,
+					    MAP_STOCK_EXIT,
+					    MAP_SALES,
+					    "public" MAP_COLUMN_OF,
+					    "device_type" MAP_COLUMN_OF,
+					    "refurbished_on" MAP_COLUMN_OF };
 	if (plan->reading.is_register)
 		write_format(out, ID_MARK "%s%s\nkind=" KIND_REGISTER "\n", plan->identity.id,
 			     plan->identity.is_released ? RELEASED : "");

@@ -32,7 +32,8 @@ static unsigned rate_identifiers(const struct column *c)
 		return 0;
 	const bool is_one_word = !strchr(first, ' '), is_long = strlen(first) > strlen("2026"),
 		   is_number = !first[strspn(first, "0123456789-.,:")];
-	return 1u + is_one_word * 4 + is_long * 2 + !is_number;
+	const bool is_named = title_has_word(c->title, SERIAL_WORDS);
+	return 1u + is_named * 8 + is_one_word * 4 + is_long * 2 + !is_number;
 }
 
 /* Returns the column that identifies the devices, or NULL. A script accepts the proposal. */
@@ -263,7 +264,7 @@ static void ask_kind(struct list_plan *plan)
 	q.ask = is_own ? _("Whose list is this?") : q.ask;
 	q.answer = list_fixed(&plan->list, "kind");
 	if (reading->is_register) {
-		q.need = NEED_PERSON;
+		q.need = NEED_ANSWER;
 		q.proposal = KIND_REGISTER;
 		/* A script accepts the proposal, and a mapping of statuses has answered. */
 		q.answer = !plan->request->is_attended || plan_maps_register_values(plan)
@@ -320,28 +321,26 @@ static void ask_fields(struct list_plan *plan)
 		question_add(plan, question_about(plan, missing));
 }
 
-/* A register asks its other questions when it has read its rows. */
-static int plan_register(struct list_plan *plan, struct fault *f)
+void missing_ask_arrival(struct list_plan *plan)
 {
 	struct list_question date = question_about(plan, "date");
-	bool has_doubts = false;
-	if (plan->request->name_in_folder)
-		return fault_set(
-			f, FAULT_INPUT,
-			"this list has the history of its devices. Import it by itself, to "
-			"see the outcome first");
-	ask_kind(plan);
-	for (unsigned i = 0; i < plan->list.columns; i++)
-		has_doubts |= plan->reading.doubt[i].ask != NULL;
-	if (plan->open || list_has(&plan->list, "arrived_on")
-	    || (has_doubts && !list_has(&plan->list, "date")))
-		return 0;
 	date.ask = _("When did they arrive?");
 	date.type = "date";
 	date.answer = list_fixed(&plan->list, "date");
 	if (!date.answer)
 		set_refusal(plan, plan->reading.missing = "date");
 	question_add(plan, date);
+}
+
+/* A register asks its other questions when it has read its rows. */
+static int plan_register(struct list_plan *plan, struct fault *f)
+{
+	if (plan->request->name_in_folder)
+		return fault_set(
+			f, FAULT_INPUT,
+			"this list has the history of its devices. Import it by itself, to "
+			"see the outcome first");
+	ask_kind(plan);
 	return 0;
 }
 

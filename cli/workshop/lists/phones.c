@@ -182,6 +182,11 @@ static const char *disk_cell(const struct fields *row, unsigned disk, const char
 	return fields_value(row, name);
 }
 
+bool row_names_disk(const struct fields *row, unsigned disk)
+{
+	return disk_cell(row, disk, "serial") != NULL;
+}
+
 int row_add_disk(const struct fields *row, unsigned disk, struct fields *event, struct fault *f)
 {
 	const char *serial = disk_cell(row, disk, "serial"), *size = disk_cell(row, disk, "size");

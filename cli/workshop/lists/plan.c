@@ -70,11 +70,13 @@ static int open_list(struct list_plan *plan, struct fault *f)
 {
 	const struct lists_request *q = plan->request;
 	if ((q->options.map && map_read(&plan->file, q->options.map, f) < 0)
+	    || (q->options.encoding
+		&& map_set(&plan->file, MAP_ENCODING, q->options.encoding, f) < 0)
 	    || (q->answers && map_complete(&plan->map, q->answers, f) < 0)
 	    || map_complete(&plan->map, &plan->file, f) < 0)
 		return -1;
 	plan->stated_columns = plan->map.column.count;
-	plan->map.accepts_any_table = true;
+	plan->map.accepts_any_table = plan->map.divides_rows = true;
 	int rc = list_open(&plan->list, q->path, chosen_sheet(plan), &plan->map, f);
 	if (plan->list.needs_sheet)
 		rc = recall_sheet(plan, f) < 0 ? -1 : reopen(plan, chosen_sheet(plan), f);
@@ -173,8 +175,7 @@ static void doubt_misspelt_titles(struct list_plan *plan)
 		/* The list may yet turn out to be a register, which knows more titles. */
 		const bool may_be_known = !list_has(l, "kind")
 					  && title_in_register(c->title, false);
-		if (!like || may_be_known || plan->reading.doubt[i].ask
-		    || (plan->request->is_dry_run && !plan->request->is_attended))
+		if (!like || may_be_known || plan->reading.doubt[i].ask)
 			continue;
 		fault_set(
 			question_refusal(plan), FAULT_INPUT,
@@ -235,40 +236,96 @@ static int plan_events(struct list_plan *plan, struct fault *f)
 	return 0;
 }
 
-static void ask_hidden(struct list_plan *plan)
+static void ask_unusual_rows(struct list_plan *plan)
 {
-	if (plan->list.hidden)
-		question_add(plan, (struct list_question){
-					   MAP_HIDDEN, NEED_ANSWER,
-					   _("Rows that are hidden in the spreadsheet"),
-					   .choices = choices_of("skip", _("left out"), "read",
-								 _("read like the others"), NULL),
-					   .count = plan->list.hidden });
+	const struct list *l = &plan->list;
+	unsigned partly_struck = 0;
+	for (const struct tab *t = l->tab; t < l->tab + l->tabs; t++)
+		partly_struck += t->sheet->partly_struck_rows.count;
+	const struct list_question rows[] = {
+		{ MAP_HIDDEN, NEED_ANSWER, _("Rows that are hidden in the spreadsheet"),
+		  .count = l->hidden },
+		{ MAP_PARTLY_STRUCK, NEED_ANSWER, _("Rows in which some cells are struck through"),
+		  .count = partly_struck },
+	};
+	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+		struct list_question q = rows[i];
+		if (!q.count)
+			continue;
+		q.choices = choices_of("skip", _("left out"), "read", _("read like the others"),
+				       NULL);
+		question_add(plan, q);
+	}
+}
+
+static void ask_encoding(struct list_plan *plan)
+{
+	const struct list *l = &plan->list;
+	if (*l->accented.text && !plan_setting(plan, MAP_ENCODING))
+		question_add(plan,
+			     (struct list_question){
+				     MAP_ENCODING, NEED_NOTHING,
+				     _("If these accents are wrong, where was the file saved?"),
+				     .subject = _("Accents"), .answer = l->source.encoding,
+				     .choices = choices_of("WINDOWS-1252", "Windows", "CP850",
+							   "MS-DOS", "MACINTOSH", "Macintosh",
+							   NULL),
+				     .meaning = l->accented.text, .examples = l->accented.text });
+}
+
+/* A second column of serial numbers would otherwise leave its devices out. */
+static void doubt_further_serials(struct list_plan *plan)
+{
+	const struct list *l = &plan->list;
+	for (unsigned i = 0; list_column(l, "serial") && i < l->columns; i++) {
+		const struct column *c = &l->column[i];
+		if (c->passed == PASSED_UNKNOWN && c->filled && !plan->reading.doubt[i].ask
+		    && title_has_word(c->title, SERIAL_WORDS) && !title_like(c->title)
+		    && !title_has_word(c->title, DISK_WORDS PART_WORDS))
+			doubt_column(
+				plan, i, "screen_serial",
+				N_("This column may have further devices. What does it contain?"));
+	}
+}
+
+/* The rows below a heading would get the donor and the date of other rows. */
+static int check_headings(const struct list *l, struct fault *f)
+{
+	if (!l->heading
+	    || ((list_column(l, "date") || list_column(l, "arrived_on"))
+		&& (list_column(l, "donor") || list_column(l, "donor_name"))))
+		return 0;
+	return fault_set(
+		f, FAULT_INPUT,
+		"row %u is the heading of a donation, which cannot be read. Add the columns "
+		"\"%s\" and \"%s\", and fill them in each row",
+		list_row_number(l, l->heading), FAULT_WORDS("Donor name"),
+		FAULT_WORDS("Date received"));
 }
 
 static int plan_list(struct list_plan *plan, struct fault *f)
 {
 	const struct lists_request *q = plan->request;
 	struct list *l = &plan->list;
-	ask_hidden(plan);
+	ask_unusual_rows(plan);
 	if (read_first(plan, f) < 0 || actions_find_columns(l, f) < 0
-	    || columns_propose(plan, f) < 0
+	    || columns_propose(plan, f) < 0 || check_headings(l, f) < 0
 	    || q->order_dates(q->context, l, plan_setting(plan, MAP_DATE_ORDER), f) < 0)
 		return -1;
+	ask_encoding(plan);
 	list_find_model(l);
 	list_find_owner(l);
 	const int is_identified = missing_plan_identifier(plan, f);
 	if (is_identified <= 0)
 		return is_identified;
+	doubt_further_serials(plan);
 	if (!plan->reading.is_register && needs_second_reading(plan)
 	    && (list_again(l, f) < 0 || read_cells(plan, f) < 0))
 		return -1;
 	if (missing_plan_fields(plan, f) < 0)
 		return -1;
 	if (plan->reading.is_register)
-		return plan->open || (!list_has(l, "arrived_on") && !list_has(l, "date"))
-			       ? read_examples(l, f)
-			       : register_plan(plan, f);
+		return plan->open ? read_examples(l, f) : register_plan(plan, f);
 	/* A script may correct the types of a recorded list. A person has declined that. */
 	if (plan->reading.is_recorded && !q->is_attended)
 		types_plan(plan);

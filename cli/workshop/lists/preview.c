@@ -8,19 +8,45 @@
 static json_t *column_choices(const struct list_plan *plan, const char *present)
 {
 	static const char *const common[] = {
-		"serial",     "imei", "asset_tag",      "maker", "model",        "device_type",
-		"donor_type", "lot",  "origin_commune", "cpu",   "memory_bytes", "in_service_on",
-		"retired_on", NULL,
+		"serial",         "imei",         "asset_tag",    "maker",
+		"model",          "device_type",  "donor_type",   "lot",
+		"origin_commune", "cpu",          "memory_bytes", "in_service_on",
+		"retired_on",     "grade",        "quantity",     "screen_serial",
+		"screen_maker",   "screen_model", NULL,
 	};
 	static const char *const of_events[] = {
-		"date",   "donor",   "grade",  "price_cents", "wiped_on", "wipe_result",
-		"status", "left_on", MAP_NOTE, "-",           NULL,
+		"date",   "donor",   "price_cents", "wiped_on", "wipe_result",
+		"status", "left_on", MAP_NOTE,      "-",        NULL,
 	};
 	static const char *const of_register[] = {
-		"arrived_on", "donor_name",     "donor_number", "wiped_on",    "wipe_result",
-		"technique",  "refurbished_on", "status",       "left_on",     "sold_on",
-		"given_on",   "lent_on",        "returned_on",  "recycled_on", "recipient",
-		"price",      "public",         "shelf",        MAP_NOTE,      "-",
+		"arrived_on",
+		"donor_name",
+		"donor_number",
+		"wiped_on",
+		"wipe_result",
+		"wiped2_on",
+		"wipe2_result",
+		"technique",
+		"system",
+		"refurbished_on",
+		"status",
+		"left_on",
+		"sold_on",
+		"given_on",
+		"lent_on",
+		"returned_on",
+		"recycled_on",
+		"recipient",
+		"price",
+		"sale_kind",
+		"public",
+		"recipient_type",
+		"department",
+		"prescriber",
+		"warranty_months",
+		"shelf",
+		MAP_NOTE,
+		"-",
 		NULL,
 	};
 	const char *const *const part[] = { common,
@@ -56,7 +82,12 @@ static void write_meaning(const struct list_plan *plan, const struct column *c, 
 	const char *label = lists_label(c->is.field, plan->request->french);
 	char words[FAULT_TEXT_MAX], field[200];
 	struct fault why;
-	if (c->passed) {
+	if (c->passed == PASSED_UNKNOWN && !plan->reading.is_register
+	    && !list_has(&plan->list, "kind") && title_in_register(c->title, false)) {
+		write_format(out, "%s", _("recorded only if this is your own list"));
+		return;
+	}
+	if (c->passed && c->passed != PASSED_PART) {
 		column_passed(&plan->list, c, &why);
 		write_format(out, "%s",
 			     c->passed == PASSED_MAP ? _("not recorded") : lang_fault(&why, words));
@@ -84,7 +115,8 @@ static const char *find_suspected(const struct column_doubt *d)
 {
 	static struct meaning like;
 	/* The proposal for a misspelt title is another title. */
-	if (!d->proposal || title_in_register(d->proposal, true) || !title_find(d->proposal, &like))
+	if (!d->proposal || title_in_register(d->proposal, true) || list_is_part_field(d->proposal)
+	    || !title_find(d->proposal, &like))
 		return d->proposal;
 	return *like.field ? like.field : "-";
 }
@@ -93,8 +125,9 @@ static const char *find_suspected(const struct column_doubt *d)
 static void add_column(struct list_plan *plan, const struct column *c, bool asks)
 {
 	const struct column_doubt *d = &plan->reading.doubt[c - plan->list.column];
-	const char *field = !c->passed ? c->is.field : c->passed == PASSED_NOTE ? MAP_NOTE : "-";
-	const char *doubt = !asks ? NULL : d->ask ? d->ask : d->waived;
+	const bool is_read = !c->passed || c->passed == PASSED_PART;
+	const char *field = is_read ? c->is.field : c->passed == PASSED_NOTE ? MAP_NOTE : "-";
+	const char *doubt = asks ? d->ask : NULL;
 	struct buffer key = { .max = CSV_ROW_MAX }, ask = key, meaning = key, values = key;
 	char date[TIME_TEXT];
 	write_format(&key, MAP_COLUMN);
@@ -110,7 +143,7 @@ static void add_column(struct list_plan *plan, const struct column *c, bool asks
 	question_add(
 		plan,
 		(struct list_question){
-			name - strlen(MAP_COLUMN), doubt && d->ask ? NEED_ANSWER : NEED_NOTHING,
+			name - strlen(MAP_COLUMN), doubt ? NEED_ANSWER : NEED_NOTHING,
 			text_end(&ask),
 			_("Choose what the cells of this column state. Your answer also applies to later "
 			  "lists with the same titles."),

@@ -100,6 +100,13 @@ const char *lists_label(const char *field, bool french)
 		{ "arrived_on", N_("date of arrival") },
 		{ "wiped_on", N_("date of the wipe") },
 		{ "wipe_result", N_("result of the wipe") },
+		{ "wiped2_on", N_("date of the second disk's wipe") },
+		{ "wipe2_result", N_("result of the second disk's wipe") },
+		{ "sale_kind", N_("kind of sale") },
+		{ "quantity", N_("number of devices in the row") },
+		{ "screen_serial", N_("serial number of a screen") },
+		{ "screen_maker", N_("maker of that screen") },
+		{ "screen_model", N_("model of that screen") },
 		{ "status", N_("status") },
 		{ "refurbished_on", N_("date of refurbishment") },
 		{ "left_on", N_("date of exit") },
@@ -197,8 +204,7 @@ const char *question_add(struct list_plan *plan, struct list_question q)
 		q.answer = NULL;
 		q.need = NEED_ANSWER;
 	}
-	const bool is_open = (!q.answer || !*q.answer)
-			     && (q.need == NEED_ANSWER || (q.need == NEED_PERSON && is_attended));
+	const bool is_open = (!q.answer || !*q.answer) && q.need == NEED_ANSWER;
 	if (is_open)
 		set_refusal(plan, &q);
 	plan->open += is_open;
@@ -230,26 +236,26 @@ static const char *describe_field(const char *field, const char *ask)
 		return FAULT_WORDS("the results of the wipes");
 	if (field && !strcmp(field, "device_type"))
 		return FAULT_WORDS("the types of the devices");
+	if (field && !strcmp(field, "screen_serial"))
+		return FAULT_WORDS("further devices");
+	if (field && !strcmp(field, "department"))
+		return FAULT_WORDS("where the recipients live");
 	if (field && !strcmp(ask, ASK_RIVAL))
 		return FAULT_WORDS("what another column states in other rows");
 	return FAULT_WORDS("what became of the devices");
 }
 
-void doubt_column(struct list_plan *plan, unsigned at, enum question_need need, const char *field,
-		  const char *ask)
+void doubt_column(struct list_plan *plan, unsigned at, const char *field, const char *ask)
 {
-	struct column_doubt *d = &plan->reading.doubt[at];
 	struct buffer name = { .max = CSV_ROW_MAX };
-	const bool is_waived = need == NEED_PERSON && !plan->request->is_attended;
 	column_write_name(&plan->list, &plan->list.column[at], &name);
 	const char *title = text_end(&name);
-	fault_set(is_waived ? plan_warning(plan) : question_refusal(plan), FAULT_INPUT,
+	fault_set(question_refusal(plan), FAULT_INPUT,
 		  "the column \"%.60s\" may state %s. If it does, write %.60s -> %s in a file for "
 		  "--map. Otherwise write %.60s -> - there, which ignores the column",
 		  title, describe_field(field, ask), title, field ? field : _("FIELD"), title);
 	buffer_clear(&name);
-	*d = is_waived ? (struct column_doubt){ .waived = ask, .candidate = d->candidate }
-		       : (struct column_doubt){ ask, .proposal = field };
+	plan->reading.doubt[at] = (struct column_doubt){ ask, .proposal = field };
 }
 
 bool doubt_lacking_field(struct list_plan *plan, const char *field, const char *ask)
@@ -258,7 +264,7 @@ bool doubt_lacking_field(struct list_plan *plan, const char *field, const char *
 	for (unsigned i = 0; i < plan->list.columns; i++) {
 		struct column_doubt *d = &plan->reading.doubt[i];
 		if (!d->ask && d->candidate && !strcmp(d->candidate, field))
-			doubt_column(plan, i, NEED_ANSWER, field, ask);
+			doubt_column(plan, i, field, ask);
 		has_doubts |= d->ask != NULL;
 	}
 	return has_doubts;
@@ -278,8 +284,7 @@ json_t *lists_date_question(const char *example)
 			MAP_DATE_ORDER, .ask = ask,
 			.help = _(
 				"Every date in this file is valid with either the day or the month "
-				"first. Your answer also applies to later files of this kind. To "
-				"change the answer, import with --date-order."),
+				"first. Your answer also applies to later files of this kind."),
 			.choices = choices_of("day-first", _("the day (French order)"),
 					      "month-first", _("the month (American order)"),
 					      NULL) },

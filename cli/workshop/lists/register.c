@@ -11,19 +11,6 @@
 #include "proto/base/array.h"
 #include "proto/input/value.h"
 
-/* The most rows of one device. They are compared with the log together. */
-#define STAYS_MAX 31
-
-static int refuse_row(struct register_import *r, struct register_row *row, const struct fault *why,
-		      struct fault *f)
-{
-	const struct fault copy = *why;
-	row->is_refused = true;
-	r->count[COUNT_REFUSED]++;
-	r->plan->list.line = row->line;
-	return reject_row(r->plan, &row->cells, &copy, f);
-}
-
 /* --- reading --- */
 
 static bool is_donor_cell(const char *name)
@@ -31,15 +18,15 @@ static bool is_donor_cell(const char *name)
 	return !strcmp(name, "donor_name") || !strcmp(name, "donor_number");
 }
 
-/* A value for all rows fills the empty cells. register_learn() applies the type of donor. */
+/* A value for all rows fills the empty cells. The type of donor and the date apply later. */
 static int add_fixed(const struct list *l, struct fields *cells, struct fault *f)
 {
 	const char *name_of_all = list_fixed(l, "donor_name"), *donor = row_donor(cells);
 	const bool has_other_donor = *donor && !(name_of_all && title_equal(name_of_all, donor));
 	for (unsigned k = 0; k < l->fixed.count; k++) {
 		const struct field *one = &l->fixed.at[k];
-		const char *name = strcmp(one->name, "date") ? one->name : "arrived_on";
-		const bool is_skipped = !strcmp(name, "donor_type")
+		const char *name = one->name;
+		const bool is_skipped = !strcmp(name, "donor_type") || !strcmp(name, "date")
 					|| (has_other_donor && is_donor_cell(name))
 					|| (!strncmp(name, "price", 5)
 					    && (fields_value(cells, "price")
@@ -76,6 +63,23 @@ static int imply_status(const struct list *l, struct fields *cells, struct fault
 		       : 0;
 }
 
+/* A last name and a first name may have a column each. */
+static int join_names(struct fields *cells, struct fault *f)
+{
+	struct buffer name = { .max = CSV_ROW_MAX };
+	for (unsigned k = 0; k < cells->count;) {
+		if (strcmp(cells->at[k].name, "recipient") != 0) {
+			k++;
+			continue;
+		}
+		write_format(&name, "%s%s", name.used ? " " : "", cells->at[k].value);
+		fields_drop_at(cells, k);
+	}
+	const int rc = name.used ? fields_add(cells, "recipient", text_end(&name), f) : 0;
+	buffer_clear(&name);
+	return rc;
+}
+
 static int clean_row(struct register_import *r, struct fields *cells, char key[TEXT_MAX + 1],
 		     struct fault *f)
 {
@@ -92,9 +96,9 @@ static int clean_row(struct register_import *r, struct fields *cells, char key[T
 			&& (strcmp(c->name, "status") != 0 || *c->value == '-')))
 			fields_drop_at(cells, k);
 	}
-	if (add_fixed(l, cells, f) < 0 || lists_take_imeis(l, cells, f) < 0
-	    || row_take_type(r->plan, cells, f) < 0 || row_take_disks(l, cells, f) < 0
-	    || imply_status(l, cells, f) < 0)
+	if (join_names(cells, f) < 0 || add_fixed(l, cells, f) < 0
+	    || lists_take_imeis(l, cells, f) < 0 || row_take_type(r->plan, cells, f) < 0
+	    || row_take_disks(l, cells, f) < 0 || imply_status(l, cells, f) < 0)
 		return -1;
 	/* The inventory numbers of a register are the workshop's own. */
 	if ((fields_value(cells, "asset_tag") || fields_value(cells, "label"))
@@ -137,172 +141,11 @@ static int read_row(struct register_import *r, struct fault *f)
 	if (!row->key)
 		return fault_set(f, FAULT_IO, "no memory");
 	if (!is_good)
-		return f->code != FAULT_INPUT || refuse_row(r, row, f, f) < 0 ? -1 : 1;
+		return f->code != FAULT_INPUT || register_refuse_row(r, row, f, f) < 0 ? -1 : 1;
 	row->first_note = plan->notes.count;
 	notes_collect(plan, &row->cells);
 	row->notes = plan->notes.count - row->first_note;
 	return register_learn(r, &row->cells, f) < 0 ? -1 : 1;
-}
-
-/* Returns the date on which the device first leaves, or "". */
-static const char *find_first_exit(const struct register_row *row)
-{
-	static const char *const fields[] = { "lent_on", "left_on", "given_on", "sold_on",
-					      "recycled_on" };
-	for (size_t k = 0; k < sizeof fields / sizeof *fields; k++) {
-		if (cell_has_date(fields_value(&row->cells, fields[k])))
-			return fields_value(&row->cells, fields[k]);
-	}
-	return "";
-}
-
-/* The row of a further loan may lack the arrival. */
-static const char *find_first_date(const struct register_row *row)
-{
-	const char *arrival = fields_value(&row->cells, "arrived_on");
-	return arrival ? arrival : find_first_exit(row);
-}
-
-/* Sorts the loans that have ended before the other rows with the same arrival. */
-static int compare_returns(const struct register_row *a, const struct register_row *b)
-{
-	const char *x = fields_value(&a->cells, "returned_on"),
-		   *y = fields_value(&b->cells, "returned_on");
-	return x && y ? strcmp(x, y) : !x - !y;
-}
-
-static int compare_rows(const void *left, const void *right)
-{
-	const struct register_row *a = left, *b = right;
-	int order = strcmp(a->key, b->key);
-	if (!order)
-		order = strcmp(find_first_date(a), find_first_date(b));
-	if (!order)
-		order = compare_returns(a, b);
-	return order ? order : (a->line > b->line) - (a->line < b->line);
-}
-
-/* Returns true if the second row has an exit after the return in the first. */
-static bool has_next_exit(const struct register_row *a, const struct register_row *b)
-{
-	const char *back = fields_value(&a->cells, "returned_on"), *left = find_first_exit(b);
-	return cell_has_date(back) && strcmp(left, back) >= 0;
-}
-
-/* The row of a further loan may leave the arrival empty. It gets that of the loan before it.
- * Returns 1 if it did, 0 if not, or -1. */
-static int inherit_arrival(struct register_import *r, unsigned at, struct fault *f)
-{
-	struct register_row *row = &r->row[at];
-	if (row->is_refused || fields_value(&row->cells, "arrived_on"))
-		return 0;
-	for (unsigned back = 1; back <= at && back <= STAYS_MAX; back++) {
-		const struct register_row *before = &r->row[at - back];
-		const char *day = fields_value(&before->cells, "arrived_on");
-		if (day && !strcmp(before->key, row->key) && has_next_exit(before, row))
-			return fields_add(&row->cells, "arrived_on", day, f) < 0 ? -1 : 1;
-	}
-	return 0;
-}
-
-static int sort_rows(struct register_import *r, struct fault *f)
-{
-	bool has_changed = false;
-	qsort(r->row, r->row_count, sizeof *r->row, compare_rows);
-	for (unsigned at = 0; at < r->row_count; at++) {
-		const int rc = inherit_arrival(r, at, f);
-		if (rc < 0)
-			return -1;
-		has_changed |= rc > 0;
-	}
-	if (has_changed)
-		qsort(r->row, r->row_count, sizeof *r->row, compare_rows);
-	return 0;
-}
-
-/* Returns true if another sheet has the same loan with its return, or with the same cells. */
-static bool is_copied_loan(const struct register_import *r, const struct register_row *row,
-			   const struct register_row *other)
-{
-	const struct list *l = &r->plan->list;
-	const struct fields *cells = &row->cells;
-	const bool has_ended = cell_has_date(fields_value(&other->cells, "returned_on"))
-			       && !fields_value(cells, "returned_on");
-	const bool is_lent = fields_value(cells, "lent_on")
-			     || !strcmp(register_meaning(r, "status", row_status(cells)), "lent");
-	if (!is_lent || !*find_first_exit(row) || other->is_refused || other->is_repeated
-	    || list_tab(l, row->line) == list_tab(l, other->line))
-		return false;
-	for (const struct field *c = cells->at; c < cells->at + cells->count; c++) {
-		const char *same = fields_value(&other->cells, c->name);
-		const bool may_differ = has_ended && !strcmp(c->name, "status");
-		if (!may_differ && (!same || strcmp(same, c->value) != 0))
-			return false;
-	}
-	return true;
-}
-
-/* A loan that was open at the end of a year is copied to the next sheet, which has its return. */
-static void find_copied_loans(struct register_import *r)
-{
-	for (unsigned k = 0; r->plan->list.tabs > 1 && k < r->row_count; k++) {
-		struct register_row *row = &r->row[k];
-		for (unsigned back = 1; back <= k && back <= STAYS_MAX && !row->is_refused;
-		     back++) {
-			if (!strcmp(r->row[k - back].key, row->key))
-				row->is_repeated |= is_copied_loan(r, row, &r->row[k - back]);
-		}
-	}
-}
-
-static bool states_stock(const struct register_import *r, const struct register_row *row)
-{
-	return !strcmp(register_meaning(r, "status", row_status(&row->cells)), "stock");
-}
-
-/* Returns true if the second row leaves that cell empty, or has the same as the first. */
-static bool repeats_cell(const struct register_row *a, const struct register_row *b,
-			 const char *field)
-{
-	const char *x = fields_value(&a->cells, field), *y = fields_value(&b->cells, field);
-	return !y || (x && !strcmp(x, y));
-}
-
-/* Of two rows with one arrival on different sheets, returns the one that adds nothing, or NULL. */
-static struct register_row *find_repetition(const struct register_import *r, struct register_row *a,
-					    struct register_row *b)
-{
-	const char *back = fields_value(&a->cells, "returned_on"),
-		   *wiped = fields_value(&b->cells, "wiped_on");
-	if (has_next_exit(a, b))
-		return NULL;
-	/* The copy of a device that is back may omit its loan. */
-	if (cell_has_date(back) && states_stock(r, b) && !*find_first_exit(b)) {
-		if (repeats_cell(a, b, "wiped_on") && repeats_cell(a, b, "wipe_result"))
-			return b;
-		if (cell_has_date(wiped) && strcmp(wiped, back) >= 0)
-			return NULL;
-	}
-	return states_stock(r, a) ? a : states_stock(r, b) ? b : NULL;
-}
-
-/* A device that was in stock at the end of a year is copied to the next sheet. */
-static void find_repeated_stays(struct register_import *r)
-{
-	const struct list *l = &r->plan->list;
-	struct register_row *kept = NULL;
-	for (struct register_row *row = r->row; l->tabs > 1 && row < r->row + r->row_count; row++) {
-		const char *day = fields_value(&row->cells, "arrived_on");
-		const char *before = kept ? fields_value(&kept->cells, "arrived_on") : NULL;
-		if (day && before && !strcmp(day, before) && !strcmp(row->key, kept->key)
-		    && !row->is_refused && !row->is_repeated
-		    && list_tab(l, row->line) != list_tab(l, kept->line)) {
-			struct register_row *repeated = find_repetition(r, kept, row);
-			if (repeated)
-				repeated->is_repeated = true;
-		}
-		kept = row->is_repeated ? kept : row;
-	}
 }
 
 /* Returns the donor that all rows name, or NULL. The first reading has found it. */
@@ -348,7 +191,7 @@ static int read_rows(struct register_import *r, struct fault *f)
 			 : 1;
 	while (rc > 0)
 		rc = read_row(r, f);
-	return rc == 0 && r->row_count ? sort_rows(r, f) : rc;
+	return rc;
 }
 
 /* --- comparing with the log, some rows at a time --- */
@@ -383,7 +226,7 @@ static int fill_chunk(struct register_import *r, struct chunk *c, unsigned *next
 			continue;
 		}
 		row_plan_clear(p);
-		if (f->code == FAULT_IO || refuse_row(r, row, f, f) < 0)
+		if (f->code == FAULT_IO || register_refuse_row(r, row, f, f) < 0)
 			return -1;
 	}
 	return 0;
@@ -412,7 +255,7 @@ static int visit_chunk(struct register_import *r, struct chunk *c, plan_visit *v
 		if (p + 1 < c->plan + c->count && !strcmp(p[1].row->key, p->row->key))
 			p->later = p + 1;
 		if (row_plan_match(r, p, last, &c->query.view, f) < 0) {
-			rc = f->code == FAULT_INPUT ? refuse_row(r, p->row, f, f) : -1;
+			rc = f->code == FAULT_INPUT ? register_refuse_row(r, p->row, f, f) : -1;
 			continue;
 		}
 		last = p;
@@ -459,6 +302,21 @@ static void ask_struck(struct register_import *r)
 	r->count[COUNT_STRUCK] *= !reads;
 }
 
+/* Asks for the day of all arrivals, unless a column that is in doubt may have them. */
+static bool lacks_arrivals(struct register_import *r)
+{
+	struct list_plan *plan = r->plan;
+	const bool has_date = list_has(&plan->list, "date");
+	bool is_needed = false;
+	for (const struct register_row *row = r->row; row < r->row + r->row_count; row++)
+		is_needed |= !row->continues && !row->is_refused;
+	if (!is_needed || list_has(&plan->list, "arrived_on"))
+		return false;
+	if (has_date || !doubt_lacking_field(plan, "arrived_on", NULL))
+		missing_ask_arrival(plan);
+	return !has_date;
+}
+
 int register_plan(struct list_plan *plan, struct fault *f)
 {
 	const struct lists_request *q = plan->request;
@@ -482,11 +340,12 @@ int register_plan(struct list_plan *plan, struct fault *f)
 		return -1;
 	types_plan(plan);
 	r->db = private_open(q->home, q->is_dry_run ? PRIVATE_READ : PRIVATE_WRITE, f);
-	if (!r->db || read_rows(r, f) < 0 || register_settle_values(r, f) < 0)
+	if (!r->db || read_rows(r, f) < 0 || register_settle_values(r, f) < 0
+	    || register_join_rows(r, f) < 0)
 		return -1;
+	if (lacks_arrivals(r))
+		return 0;
 	register_ask_values(r);
-	find_copied_loans(r);
-	find_repeated_stays(r);
 	ask_struck(r);
 	if (register_ask_gaps(r, f) < 0 || register_find_former(r, f) < 0)
 		return -1;
@@ -496,7 +355,7 @@ int register_plan(struct list_plan *plan, struct fault *f)
 	if (changes_open(r, f) < 0 || visit_rows(r, register_predict, _("checking"), f) < 0)
 		return -1;
 	memcpy(r->outcome, r->count, sizeof r->outcome);
-	plan->count.good = r->row_count - plan->count.bad;
+	plan->count.good = r->row_count + r->joined - plan->count.bad;
 	plan->count.back = r->count[COUNT_UNDONE];
 	return 0;
 }
@@ -538,7 +397,7 @@ static bool note_refused(void *ctx, unsigned line, const struct fault *why)
 	r->plan->count.good--;
 	r->outcome[COUNT_REFUSED]++;
 	reject_show(r->plan, r->plan->count.bad + 1, line, why);
-	return refuse_row(r, row, why, &(struct fault){ 0 }) == 0;
+	return register_refuse_row(r, row, why, &(struct fault){ 0 }) == 0;
 }
 
 static int record_rows(struct register_import *r, struct fault *f)

@@ -11,6 +11,9 @@
 /* All rows are in memory, at about 1 kB each. */
 #define REGISTER_ROWS_MAX 300000
 
+/* The most rows of one device. They are compared with the log together. */
+#define STAYS_MAX 31
+
 /* The steps of a row, in the order of recording. Their numbers are part of event ids. */
 enum row_step_kind {
 	ROW_ARRIVAL,
@@ -24,7 +27,7 @@ enum row_step_kind {
 };
 
 enum register_count {
-	COUNT_STOCK,
+	COUNT_IN_STOCK,
 	COUNT_SOLD,
 	COUNT_GIVEN,
 	COUNT_LENT,
@@ -33,6 +36,9 @@ enum register_count {
 	COUNT_ERASED_BY_RESULT,
 	COUNT_ERASED_BY_DATE,
 	COUNT_ALARMS,
+	COUNT_I01,
+	COUNT_I02,
+	COUNT_I03,
 	COUNT_RETURNS,
 	COUNT_ESTIMATED,
 	COUNT_UNDATED_WIPES,
@@ -58,6 +64,7 @@ struct register_row {
 	uint32_t last_arrival;          /* the id_family() of that id at the last import, or 0 */
 	bool is_refused;
 	bool lacks_type;    /* Its type has no meaning yet, so a recorded one stays. */
+	bool continues;     /* It has no arrival, and the log has that of its stay. */
 	bool is_repeated;   /* A later sheet continues this stay. */
 	bool is_renumbered; /* The row corrects the number or the maker of its device. */
 	uint16_t asked;     /* a bit for each step about which the plan has a question */
@@ -96,6 +103,8 @@ struct row_hashes {
 	uint32_t of[ROW_STEPS][TRACKED_MAX];
 };
 
+#define ROW_FACTS 2
+
 struct row_plan {
 	struct register_row *row;
 	struct row_step step[ROW_STEPS];
@@ -118,7 +127,8 @@ struct row_plan {
 	bool has_earlier;   /* An earlier import has stored `earlier`. */
 	struct row_hashes hashes, earlier;
 	struct fields links[2]; /* the events that give the device the identifiers that it lacks */
-	json_t *renumbering;    /* owned; the old and the new number or maker, or NULL */
+	struct fields fact[ROW_FACTS]; /* the events for a new system and a new grade */
+	json_t *renumbering;           /* owned; the old and the new number or maker, or NULL */
 };
 
 /* The state of register_changes.c. */
@@ -135,6 +145,7 @@ struct register_import {
 	const char *home;
 	struct private_db *db;
 	unsigned row_count, row_capacity;
+	unsigned joined;          /* the further rows, whose cells were added to another one */
 	struct register_row *row; /* sorted by key and by date of arrival */
 	json_t *meanings;         /* by field and value */
 	json_t *questions;        /* the open ones about values, as REGISTER_JSON describes them */
@@ -160,10 +171,16 @@ struct register_import {
 const char *register_known_status(const char *cell);
 /* Finds the meanings of a row's cells, and counts them. */
 int register_learn(struct register_import *r, const struct fields *cells, struct fault *f);
+/* The same for its donor, which only a row that begins a stay needs. */
+int register_learn_donor(struct register_import *r, const struct fields *cells, struct fault *f);
 /* Adds a question for each value. */
 void register_ask_values(struct register_import *r);
 /* Returns the meaning of a cell, or "". Pass NULL for an empty cell. */
 const char *register_meaning(const struct register_import *r, const char *field, const char *cell);
+/* Returns "solidarity" or "market" for a sale, "" if that question is open, or NULL if the row
+ * does not state it. */
+const char *row_sale_kind(const struct register_import *r, const struct fields *cells);
+json_t *register_sale_choices(void);
 /* Returns the SIRET that the mapping gives a donor, or NULL. */
 const char *register_mapped_number(const struct register_import *r, const char *donor);
 /* Stores the answers and the donors, for the next import and for certificates. */
@@ -207,13 +224,17 @@ int row_plan_date(struct register_import *r, struct row_plan *p, struct fault *f
 
 /* Returns true if a register uses that field. */
 bool register_reads(const char *field);
-/* Adds the questions about dates and prices that rows lack. */
-int register_ask_gaps(struct register_import *r, struct fault *f);
-/* Fills and validates the steps. Call row_plan_clear() also after a failure. */
+/* Fills the steps, without their days. Call row_plan_clear() also after a failure. */
+int row_plan_fill(const struct register_import *r, struct row_plan *p, struct fault *f);
+bool row_plan_lacks_price(const struct row_plan *p);
+/* Returns true if no cell explains why a device in stock has a date of exit. */
+bool row_plan_has_exit_in_stock(const struct register_import *r, const struct row_plan *p);
+/* Fills, dates and validates the steps, likewise. */
 int row_plan_make(struct register_import *r, struct row_plan *p, struct fault *f);
 void row_plan_clear(struct row_plan *p);
 /* Adds the kind of event and the identifiers of the row. */
 int row_step_begin(const struct row_plan *p, struct row_step *s, const char *kind, struct fault *f);
+bool row_step_is_failure(const struct row_step *s);
 bool row_step_is_loan(const struct row_step *s);
 /* Accepts NULL. */
 bool line_is_loan(const struct life_line *line);
@@ -222,6 +243,19 @@ int row_step_copy_stated(const struct row_step *s, struct fields *out, struct fa
 /* Returns the event of a step, which unpack_free() frees, or NULL. It stores no name. */
 Trac__Event *row_step_try(const struct register_import *r, const struct row_step *s,
 			  struct fault *f);
+
+/* --- register_gaps.c --- */
+
+/* Adds the questions about what the rows lack. */
+int register_ask_gaps(struct register_import *r, struct fault *f);
+
+/* --- register_joins.c: several rows for one stay --- */
+
+/* Sorts the rows, and lets those without an arrival continue a stay of the list or of the log. */
+int register_join_rows(struct register_import *r, struct fault *f);
+/* Counts the row as one that is not recorded. */
+int register_refuse_row(struct register_import *r, struct register_row *row,
+			const struct fault *why, struct fault *f);
 
 /* --- register_changes.c: which cells have changed --- */
 
@@ -320,6 +354,8 @@ int row_plan_check_reuse(struct register_import *r, struct row_plan *p, struct l
 
 /* Chooses the wipes and the declaration of a row among those of its stay. Needs p->earlier. */
 void stay_choose_work(const char *member, struct row_plan *p, struct logged_stay *stay);
+/* Gives an undated failure the day on which it is recorded, so that it ends no later wipe. */
+int stay_keep_failure_days(struct row_plan *p, const struct logged_stay *stay, struct fault *f);
 /* Asks whether a failure that the row no longer states was a mistake. Unless it was, removes the
  * failure from `stay`, so that it remains recorded. */
 void row_plan_check_failures(struct register_import *r, struct row_plan *p,

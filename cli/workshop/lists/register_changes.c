@@ -70,6 +70,8 @@ static const struct tracked {
 	{ "asset_tag", ARRIVAL, "label", .is_of_row = true },
 	{ "shelf", ARRIVAL, .is_of_row = true },
 	{ "note", ARRIVAL, .is_of_row = true },
+	{ "grade", ARRIVAL, .is_of_row = true },
+	{ "system", ARRIVAL, .is_of_row = true },
 };
 #define TRACKED (sizeof tracked / sizeof *tracked)
 _Static_assert(TRACKED <= OWN_FAMILY, "a bit for each field");
@@ -156,6 +158,8 @@ bool changes_may_withdraw(const struct register_import *r, const struct row_plan
 			  const struct life_line *recorded)
 {
 	const struct list *l = &r->plan->list;
+	if (p->row->continues && step < ROW_EXIT)
+		return false;
 	if (step == ROW_DESCRIPTION)
 		return (r->cells.stated[step] & ~(UINT64_C(1) << DEVICE_TYPE)) >> DISKS;
 	if (1u << step & WIPES)
@@ -266,7 +270,7 @@ static bool is_stated(const struct register_import *r, const struct row_plan *p,
 {
 	if (!(r->cells.stated[step] >> field & 1) || (field == DEVICE_TYPE && p->row->lacks_type))
 		return false;
-	if (!p->step[step].event.count)
+	if (!p->step[step].event.count || (p->row->continues && step == ROW_ARRIVAL))
 		return changes_may_withdraw(r, p, step, NULL);
 	if (field != RESULT || !row_wipe(r, &p->row->cells, step - ROW_WIPE).is_implied)
 		return true;

@@ -84,6 +84,16 @@ static int64_t earliest_after(const struct row_plan *p, unsigned kind)
 	return day;
 }
 
+/* Only a later wipe ends a failure, so an undated one has the day of the last exit, or of today. */
+static int64_t latest_possible(const struct row_plan *p)
+{
+	const unsigned last = p->step[ROW_RETURN].event.count ? ROW_SECOND_EXIT : ROW_EXIT;
+	int64_t day = 0;
+	for (const struct row_step *s = p->step; s < p->step + ROW_STEPS; s++)
+		day = s->stated.from > day ? s->stated.from : day;
+	return p->step[last].event.count ? day : day_of(clock_now_ms());
+}
+
 static int64_t estimate(const struct row_plan *p, unsigned kind)
 {
 	const struct period stated = p->step[kind].stated;
@@ -92,6 +102,8 @@ static int64_t estimate(const struct row_plan *p, unsigned kind)
 		day = day < stated.from ? stated.from : day > stated.until ? stated.until : day;
 	else if (kind == ROW_ARRIVAL)
 		day = earliest_after(p, kind);
+	else if (row_step_is_failure(&p->step[kind]))
+		day = latest_possible(p);
 	return day && day < FIRST_DAY ? FIRST_DAY : day;
 }
 
@@ -134,15 +146,15 @@ int row_plan_date(struct register_import *r, struct row_plan *p, struct fault *f
 		if (!s->event.count)
 			continue;
 		const bool is_work = k >= ROW_WIPE && k <= ROW_DECLARATION;
-		const int64_t day = may_estimate || !period_is_vague(s->stated) ? estimate(p, k)
-										: 0;
+		const bool needs_consent = period_is_vague(s->stated)
+					   && (s->stated.from || !row_step_is_failure(s));
+		const int64_t day = may_estimate || !needs_consent ? estimate(p, k) : 0;
 		if (day ? row_step_set_day(s, day, f) < 0
 			: (!is_work || s->stated.from) && refuse_undated(p, k, f) < 0)
 			return -1;
 		if (day)
 			continue;
-		const char *result = fields_value(&s->event, "result");
-		r->count[COUNT_UNDATED_WIPES] += result && !strcmp(result, "success");
+		r->count[COUNT_UNDATED_WIPES]++;
 		fields_clear(&s->event);
 	}
 	return 0;

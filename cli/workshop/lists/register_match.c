@@ -125,7 +125,8 @@ static bool was_undone(const struct row_plan *p, unsigned kind, const struct lif
 		    || !line_find_marked(p->lives, line, kind))
 			continue;
 		const struct life_line *correction = find_correction(v, line);
-		const bool had_failed = result
+		const bool had_failed = line->input->event->body_case
+						== TRAC__EVENT__BODY_DATA_ERASED
 					&& !erasure_succeeded(line->input->event->data_erased);
 		if (correction && !line_has_mark(correction, ROW_CORRECTION) && !had_failed)
 			return true;
@@ -355,6 +356,29 @@ static int match_links(struct row_plan *p, const struct logged_stay *stay, struc
 		       : add_link(p, "label", &p->links[1], f);
 }
 
+/* No cell dates the system or the grade, so they have the day of the row's last work. */
+static int match_facts(const struct register_import *r, struct row_plan *p, struct fault *f)
+{
+	static const char *const facts[ROW_FACTS][2] = { { "system", "os_installed" },
+							 { "grade", "graded" } };
+	int64_t day = 0;
+	int rc = 0;
+	for (unsigned k = 0; k < ROW_EXIT; k++)
+		day = p->step[k].day > day ? p->step[k].day : day;
+	for (unsigned i = 0; rc == 0 && !p->is_undone && i < ROW_FACTS; i++) {
+		const char *field = facts[i][0], *cell = fields_value(&p->row->cells, field);
+		struct row_step s = { 0 };
+		if (!cell || !changes_has(p, ROW_ARRIVAL, field))
+			continue;
+		const char *word = register_meaning(r, field, cell);
+		rc = row_step_begin(p, &s, facts[i][1], f) < 0 || row_step_set_day(&s, day, f) < 0
+			     ? -1
+			     : fields_add(&s.event, field, *word ? word : cell, f);
+		p->fact[i] = s.event;
+	}
+	return rc;
+}
+
 /* --- the row --- */
 
 static bool overlaps(const struct row_plan *first, const struct row_plan *second)
@@ -462,7 +486,8 @@ static int find_stay(struct register_import *r, struct row_plan *p, const struct
 		     struct logged_stay *stay, struct fault *f)
 {
 	*stay = find_period(r, p, earlier);
-	if (changes_read(r, p, find_first_id(p, stay), f) < 0)
+	if (stay_keep_failure_days(p, stay, f) < 0
+	    || changes_read(r, p, find_first_id(p, stay), f) < 0)
 		return -1;
 	if (p->has_earlier && stay->has_other)
 		*stay = find_period(r, p, earlier);
@@ -475,7 +500,7 @@ static int match_steps(struct register_import *r, struct row_plan *p,
 {
 	/* A return on the row's date of arrival takes the place of that arrival. */
 	const bool begins_with_return = p->comeback.stated.from;
-	for (unsigned k = p->previous ? ROW_WIPE : begins_with_return;
+	for (unsigned k = p->previous || p->row->continues ? ROW_WIPE : begins_with_return;
 	     k < ROW_STEPS && !p->is_undone; k++) {
 		if (match_step(r, p, k, stay, v, f) < 0)
 			return -1;
@@ -514,7 +539,7 @@ int row_plan_match(struct register_import *r, struct row_plan *p, const struct r
 	    || stay_delay_estimates(r->batch->member, p, &stay, f) < 0)
 		return -1;
 	row_plan_check_failures(r, p, &stay);
-	if (match_steps(r, p, &stay, v, f) < 0
+	if (match_steps(r, p, &stay, v, f) < 0 || match_facts(r, p, f) < 0
 	    || (!p->is_undone && changes_follow_edit(r, p, stay.edit, f) < 0))
 		return -1;
 	return p->previous ? 0 : match_links(p, &stay, f);

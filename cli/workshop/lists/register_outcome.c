@@ -5,6 +5,7 @@
 #include "cli/core/output/text.h"
 #include "cli/core/parties/parties.h"
 #include "cli/workshop/lists/register.h"
+#include "proto/counting/counting.h"
 #include "proto/event/keys.h"
 
 /* More corrections than this are only counted. */
@@ -13,7 +14,7 @@
 static const struct {
 	const char *key, *label;
 } counted[REGISTER_COUNTS] = {
-	[COUNT_STOCK] = { "in_stock", N_("Devices in stock") },
+	[COUNT_IN_STOCK] = { "in_stock", N_("Devices in stock") },
 	[COUNT_SOLD] = { "sold", N_("Devices sold") },
 	[COUNT_GIVEN] = { "given", N_("Devices given") },
 	[COUNT_LENT] = { "lent", N_("Devices lent or rented") },
@@ -27,8 +28,11 @@ static const struct {
 	[COUNT_ESTIMATED] = { "estimated", N_("Dates that are estimated") },
 	[COUNT_STRUCK] = { "struck", N_("Rows that are struck through, and left out") },
 	[COUNT_ALARMS] = { "alarms", N_("Alarms: devices that left without a successful wipe") },
+	[COUNT_I01] = { "I01", N_("Devices collected (I01)") },
+	[COUNT_I02] = { "I02", N_("Devices declared refurbished (I02)") },
+	[COUNT_I03] = { "I03", N_("Given to low-income households (I03, the FNE indicator)") },
 	[COUNT_UNDATED_WIPES] = { "undated_wipes",
-				  N_("Wipes that are not recorded, because they have no date") },
+				  N_("Steps that are not recorded, because they have no date") },
 	[COUNT_REFUSED] = { "refused", N_("Rows with an error, which are not recorded") },
 	[COUNT_UNDONE] = { "undone",
 			   N_("Rows or events that are skipped, because you undid them") },
@@ -86,25 +90,47 @@ static int add_pending(const struct register_import *r, const struct row_step *s
 		       : 0;
 }
 
+/* The log lacks the household of a hand-over. */
+static int add_recorded(const struct register_import *r, const struct life_line *line,
+			struct history *h, struct fault *f)
+{
+	struct life_input input = *line->input;
+	Trac__Event *whole = NULL;
+	if (input.event->has_kept && copies_read_whole(r->home, input.event, &whole, f) < 0)
+		return -1;
+	input.event = whole ? whole : input.event;
+	return (whole && history_own(h, whole) < 0) || history_add(h, &input) < 0
+		       ? fault_set(f, FAULT_IO, "no memory")
+		       : 0;
+}
+
+static void count_contribution(void *count, const struct contribution *c)
+{
+	uint64_t measure[MEASURE_COUNT] = { 0 };
+	measure_cell(c, -1, measure);
+	((unsigned *)count)[COUNT_I01] += (unsigned)measure[MEASURE_COLLECTED];
+	((unsigned *)count)[COUNT_I02] += (unsigned)measure[MEASURE_REFURBISHED];
+	((unsigned *)count)[COUNT_I03] += (unsigned)measure[MEASURE_FNE];
+}
+
 /* Computes the history of the row's stay, as it will be. */
 static int compute_history(const struct register_import *r, const struct row_plan *p,
 			   struct history *h, struct fault *f)
 {
-	int rc = 0;
-	for (unsigned k = p->stay_begin; rc == 0 && k < p->stay_end; k++) {
+	for (unsigned k = p->stay_begin; k < p->stay_end; k++) {
 		const struct life_line *line = &p->life->line[k];
-		if (line_stands(line) && !is_corrected(p, line))
-			rc = history_add(h, line->input);
+		if (line_stands(line) && !is_corrected(p, line) && add_recorded(r, line, h, f) < 0)
+			return -1;
 	}
 	while (p->previous)
 		p = p->previous;
-	for (unsigned order = 0; rc == 0 && p; p = p->next) {
+	for (unsigned order = 0; p; p = p->next) {
 		for (unsigned k = 0; k <= ROW_STEPS; k++) {
 			if (add_pending(r, k ? &p->step[k - 1] : &p->comeback, order++, h, f) < 0)
 				return -1;
 		}
 	}
-	return rc < 0 || history_compute(h) < 0 ? fault_set(f, FAULT_IO, "no memory") : 0;
+	return history_compute(h) < 0 ? fault_set(f, FAULT_IO, "no memory") : 0;
 }
 
 static enum register_count fate_of(const struct register_import *r, const struct life *l)
@@ -112,7 +138,7 @@ static enum register_count fate_of(const struct register_import *r, const struct
 	const char *member = r->batch->member;
 	const struct life_line *line = life_departure(l, l->cycle_count - 1, member);
 	if (!line || (life_is_here(l) && !strcmp(l->holder, member)))
-		return COUNT_STOCK;
+		return COUNT_IN_STOCK;
 	const Trac__Event *e = line->input->event;
 	if (e->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
 		return e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER ? COUNT_RECYCLED
@@ -194,6 +220,9 @@ int register_predict(struct register_import *r, const struct row_plan *p, struct
 	if (rc == 0 && h.lives.count) {
 		r->count[fate_of(r, h.lives.life)]++;
 		count_erasure(r, p, h.lives.life);
+		lives_contribute(&h.lives, &h.parts,
+				 &(struct contribution_sink){ count_contribution,
+							      .ctx = r->count });
 	}
 	for (unsigned k = 0; k < h.parts.alarm_count; k++)
 		has_alarm |= !h.parts.alarm[k].healed;
@@ -205,6 +234,8 @@ int register_predict(struct register_import *r, const struct row_plan *p, struct
 	count_step(r, p, &p->naming);
 	r->count[COUNT_RETURNS] += p->comeback.is_new + p->step[ROW_RETURN].is_new;
 	r->count[COUNT_NEW] += (p->links[0].count > 0) + (p->links[1].count > 0);
+	for (unsigned k = 0; k < ROW_FACTS; k++)
+		r->count[COUNT_NEW] += p->fact[k].count > 0;
 	r->count[COUNT_CORRECTED] += p->renumbering != NULL;
 	if (p->renumbering)
 		list_correction(r, p, "received", false, p->renumbering);
@@ -241,8 +272,8 @@ static void tabulate_counts(const json_t *counts, bool french, struct text_table
 	table_column(t, _("Number"), COLUMN_RIGHT);
 	for (unsigned k = 0; k < REGISTER_COUNTS; k++) {
 		const uint64_t count = number_in(counts, counted[k].key);
-		if (!count && k > COUNT_RECYCLED && k != COUNT_ERASED_BY_RESULT && k != COUNT_ALARMS
-		    && k != COUNT_NEW)
+		if (!count && k > COUNT_RECYCLED && k != COUNT_ERASED_BY_RESULT
+		    && (k < COUNT_ALARMS || k > COUNT_I03) && k != COUNT_NEW)
 			continue;
 		table_line(t);
 		table_cell(t, "%s", _(counted[k].label));

@@ -70,7 +70,7 @@ static int record_step(struct register_import *r, const struct row_step *s, unsi
 	return correction_add(r->batch, id, line_id(s->old), s->is_new ? s->id : NULL, f);
 }
 
-static int record_link(struct batch *b, const struct fields *link, unsigned line, struct fault *f)
+static int add_further(struct batch *b, const struct fields *link, unsigned line, struct fault *f)
 {
 	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
 	struct made_id id = { 0 };
@@ -84,7 +84,7 @@ static void queue_shelf(struct register_import *r, const struct row_plan *p)
 {
 	const char *shelf = fields_value(&p->row->cells, "shelf");
 	struct placement placed = { 0 };
-	if (p->fate != COUNT_STOCK || p->is_undone || !changes_has(p, ROW_ARRIVAL, "shelf"))
+	if (p->fate != COUNT_IN_STOCK || p->is_undone || !changes_has(p, ROW_ARRIVAL, "shelf"))
 		return;
 	/* The first import of this version must not undo a move that was recorded since. */
 	if (!p->has_earlier && p->life
@@ -145,17 +145,22 @@ int row_plan_record(struct register_import *r, const struct row_plan *p, struct 
 	/* One request holds a whole row, so that no replacement counts without its correction. */
 	int rc = r->cells.unsaved.used > UNSAVED_MAX
 			 ? register_flush(r, f)
-			 : batch_reserve(r->batch, 2 * ROW_STEPS + 6, f);
+			 : batch_reserve(r->batch, 2 * ROW_STEPS + ROW_FACTS + 6, f);
 	r->newest = p->row;
 	r->batch->line = p->row->line;
 	for (unsigned k = 0; rc == 0 && k < sizeof p->links / sizeof *p->links; k++)
-		rc = p->links[k].count ? record_link(r->batch, &p->links[k], p->row->line, f) : 0;
+		rc = p->links[k].count ? add_further(r->batch, &p->links[k], p->row->line, f) : 0;
 	if (rc == 0)
 		rc = record_step(r, &p->comeback, p->row->line, f);
 	if (rc == 0)
 		rc = record_step(r, &p->naming, p->row->line, f);
-	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++)
-		rc = record_step(r, &p->step[k], p->row->line, f);
+	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++) {
+		for (unsigned i = 0; rc == 0 && k == ROW_DECLARATION && i < ROW_FACTS; i++)
+			rc = p->fact[i].count ? add_further(r->batch, &p->fact[i], p->row->line, f)
+					      : 0;
+		if (rc == 0)
+			rc = record_step(r, &p->step[k], p->row->line, f);
+	}
 	r->batch->line = 0;
 	queue_shelf(r, p);
 	changes_queue(r, p);

@@ -8,6 +8,9 @@
 #define DEFECT_WORDS " ko nok refaire impossible interrompu incomplet "
 /* These deny it beside a word for the wipe or the disk. */
 #define NEGATIONS " non pas not effacer "
+/* Beside a word for the disk, these may state that the device no longer has it. */
+#define GONE_WORDS \
+	" detruit perce broye retire enleve absent sans aucun destroyed drilled shredded removed no "
 
 /* Writes the words of a clause, without a negated failure such as « sans erreur ». */
 static void fold_clause(const char *clause, char out[NAME_FOLDED_SIZE])
@@ -55,7 +58,7 @@ static enum remark_kind judge_clause(const char *clause, enum column_topic topic
 
 enum remark_kind remark_judge(const char *text, enum column_topic topic, bool is_implied)
 {
-	enum remark_kind kind = topic == TOPIC_REMARKS && is_implied ? REMARK_PLAIN : REMARK_NONE;
+	enum remark_kind kind = topic == TOPIC_REMARKS ? REMARK_PLAIN : REMARK_NONE;
 	const char *whole = text;
 	while (topic != TOPIC_NONE && *text) {
 		char clause[2 * TEXT_MAX];
@@ -67,6 +70,14 @@ enum remark_kind remark_judge(const char *text, enum column_topic topic, bool is
 		text += end < size ? end + 1 : size;
 	}
 	return kind && topic == TOPIC_STATUS && register_known_status(whole) ? REMARK_NONE : kind;
+}
+
+enum remark_kind remark_judge_unwiped(const char *text, enum column_topic topic)
+{
+	return topic == TOPIC_REMARKS && title_has_word(text, DISK_WORDS)
+			       && title_has_word(text, GONE_WORDS)
+		       ? REMARK_DISK
+		       : REMARK_NONE;
 }
 
 /* « Remarques atelier » has remarks as « Remarques » does. */

@@ -26,8 +26,8 @@ static const char *const of_hand_over[] = { "department", "priority_district", "
 					    "warranty_months", NULL };
 static const char *const of_sale[] = { "price", "price_cents", NULL };
 /* The cells that are converted. */
-static const char *const converted[] = { "donor_number", "donor_type", "recipient_type",
-					 "person",       "waste_code", NULL };
+static const char *const converted[] = { "donor_number", "donor_type", "recipient_type", "person",
+					 "waste_code",   "system",     "grade",          NULL };
 
 static const struct exit {
 	const char *status, *kind, *field, *word;
@@ -95,6 +95,12 @@ int row_step_begin(const struct row_plan *p, struct row_step *s, const char *kin
 {
 	return fields_add(&s->event, "kind", kind, f) < 0 ? -1
 							  : copy_cells(p, identity, &s->event, f);
+}
+
+bool row_step_is_failure(const struct row_step *s)
+{
+	const char *result = fields_value(&s->event, "result");
+	return result && strcmp(result, "success") != 0;
 }
 
 bool row_step_is_loan(const struct row_step *s)
@@ -175,6 +181,20 @@ static bool states_reset(const struct register_import *r, const struct row_plan 
 	return names_reset(cell_of(p, "wipe_result")) || cell_of(p, FIELD_ENCRYPTED);
 }
 
+static int make_removal(struct row_plan *p, unsigned disk, const char *date, bool is_destroyed,
+			struct fault *f)
+{
+	struct fields *event = &p->step[ROW_WIPE + disk].event;
+	if (begin_step(p, ROW_WIPE + disk, is_destroyed ? "medium_destroyed" : "medium_removed",
+		       date, f)
+		    < 0
+	    || row_add_disk(&p->row->cells, disk, event, f) < 0
+	    || add_default(event, "medium.type", "other", f) < 0)
+		return -1;
+	return is_destroyed ? fields_add(event, "result", "success", f)
+			    : fields_add(event, "destination", "to_stock", f);
+}
+
 static int make_wipe(const struct register_import *r, struct row_plan *p, unsigned disk,
 		     struct fault *f)
 {
@@ -188,6 +208,8 @@ static int make_wipe(const struct register_import *r, struct row_plan *p, unsign
 	if (!*result || !strcmp(result, "none") || !strcmp(result, "no_disk")
 	    || (wipe.is_implied && plan_setting_is(r->plan, MAP_WIPE_DATE, "unknown")))
 		return 0;
+	if (!strcmp(result, "destroyed") || !strcmp(result, "removed"))
+		return make_removal(p, disk, wipe.date, !strcmp(result, "destroyed"), f);
 	if (wipe.date && !strcmp(result, "success")
 	    && !strcmp(cell_word("pending_step", row_status(&p->row->cells)), "wipe"))
 		return fault_set(
@@ -211,6 +233,42 @@ static int make_wipe(const struct register_import *r, struct row_plan *p, unsign
 			       || add_default(event, "tool", "unknown", f) < 0
 		       ? -1
 		       : add_default(event, "verification", "no_verification", f);
+}
+
+/* Returns true if an earlier disk of the row has the very same event. */
+static bool repeats_wipe(const struct row_plan *p, const struct row_step *s)
+{
+	for (const struct row_step *other = &p->step[ROW_WIPE]; other < s; other++) {
+		bool is_same = other->event.count == s->event.count
+			       && other->stated.from == s->stated.from;
+		for (unsigned k = 0; is_same && k < s->event.count; k++)
+			is_same = !strcmp(other->event.at[k].value, s->event.at[k].value);
+		if (is_same)
+			return true;
+	}
+	return false;
+}
+
+/* Wipes without serial numbers would count as attempts on one disk, so the worst result decides. */
+static void keep_worst_wipes(const struct register_import *r, struct row_plan *p)
+{
+	bool has_data = false, has_unnamed = false;
+	for (unsigned disk = 0; disk < LIST_DISKS_MAX; disk++) {
+		const struct row_step *s = &p->step[ROW_WIPE + disk];
+		const struct row_wipe wipe = row_wipe(r, &p->row->cells, disk);
+		const bool is_unwiped = !wipe.is_implied
+					&& !strcmp(register_meaning(r, "wipe_result", wipe.result),
+						   "none");
+		has_data |= is_unwiped || row_step_is_failure(s);
+		has_unnamed |= (s->event.count || is_unwiped)
+			       && !row_names_disk(&p->row->cells, disk);
+	}
+	for (struct row_step *s = &p->step[ROW_WIPE]; s < &p->step[ROW_DECLARATION]; s++) {
+		if (!(has_data && has_unnamed && !row_step_is_failure(s)) && !repeats_wipe(p, s))
+			continue;
+		fields_clear(&s->event);
+		*s = (struct row_step){ 0 };
+	}
 }
 
 static int make_declaration(struct row_plan *p, struct fault *f)
@@ -263,7 +321,7 @@ static int make_exit(const struct register_import *r, struct row_plan *p, unsign
 		     const struct exit *e, const char *date, struct fault *f)
 {
 	struct fields *event = &p->step[kind].event;
-	const bool is_last = kind == ROW_SECOND_EXIT || p->fate == COUNT_STOCK
+	const bool is_last = kind == ROW_SECOND_EXIT || p->fate == COUNT_IN_STOCK
 			     || p->fate == e->fate;
 	const char *recipient = is_last ? cell_of(p, cell_of(p, "person") ? "person" : "recipient")
 					: NULL;
@@ -301,14 +359,31 @@ static const char *find_return(const struct row_plan *p)
 
 static const char *status_of(const struct register_import *r, const struct row_plan *p)
 {
-	return register_meaning(r, "status", row_status(&p->row->cells));
+	const char *status = register_meaning(r, "status", row_status(&p->row->cells));
+	if (strcmp(status, "sold") != 0)
+		return status;
+	const char *kind = row_sale_kind(r, &p->row->cells);
+	kind = kind ? kind : plan_setting(r->plan, MAP_SALES);
+	return kind && !strcmp(kind, "market") ? "sold_dear" : status;
 }
 
-/* Returns true if no cell explains why a device in stock has a date of exit. */
-static bool has_exit_in_stock(const struct register_import *r, const struct row_plan *p)
+bool row_plan_has_exit_in_stock(const struct register_import *r, const struct row_plan *p)
 {
 	return !strcmp(status_of(r, p), "stock") && cell_has_date(cell_of(p, "left_on"))
 	       && !cell_of(p, "lent_on") && !list_column(&r->plan->list, "returned_on");
+}
+
+/* Some workshops repeat the day of an exit in several columns, but a device leaves only once. */
+static bool has_two_exits(const struct row_plan *p)
+{
+	const char *const day[] = { cell_of(p, "sold_on"), cell_of(p, "given_on"),
+				    cell_of(p, "recycled_on") };
+	for (size_t i = 0; i < 3; i++) {
+		const char *other = day[(i + 1) % 3];
+		if (day[i] && other && (!cell_of(p, "status") || strcmp(day[i], other) != 0))
+			return true;
+	}
+	return false;
 }
 
 static int make_exits(const struct register_import *r, struct row_plan *p, struct fault *f)
@@ -318,19 +393,23 @@ static int make_exits(const struct register_import *r, struct row_plan *p, struc
 	/* The question about this status is open. */
 	if (!*status_of(r, p))
 		return 0;
+	if (has_two_exits(p))
+		return fault_set(
+			f, FAULT_INPUT,
+			"the row has two exits. Keep one, and add a row if the device came back");
 	p->fate = e->fate;
 	const char *back = find_return(p), *date = find_exit_date(p, e->fate),
 		   *lent = cell_of(p, "lent_on");
 	if (back && e->fate == COUNT_LENT)
-		p->fate = COUNT_STOCK;
+		p->fate = COUNT_IN_STOCK;
 	/* In a list of loans, the exit of a device that is in stock was a loan. */
-	if (!lent && p->fate == COUNT_STOCK
+	if (!lent && p->fate == COUNT_IN_STOCK
 	    && (back || list_column(l, "returned_on")
 		|| plan_setting_is(r->plan, MAP_STOCK_EXIT, "loan")))
 		lent = cell_of(p, "left_on");
-	if (has_exit_in_stock(r, p) && plan_setting_is(r->plan, MAP_STOCK_EXIT, "ignore"))
+	if (row_plan_has_exit_in_stock(r, p) && plan_setting_is(r->plan, MAP_STOCK_EXIT, "ignore"))
 		return 0;
-	if (!lent || (!back && p->fate != COUNT_STOCK)) {
+	if (!lent || (!back && p->fate != COUNT_IN_STOCK)) {
 		if (e->status)
 			return make_exit(r, p, ROW_EXIT, e, date, f);
 		return !date ? 0
@@ -343,126 +422,24 @@ static int make_exits(const struct register_import *r, struct row_plan *p, struc
 	    || begin_step(p, ROW_RETURN, "returned", back, f) < 0
 	    || fields_add(&p->step[ROW_RETURN].event, "reason", "loan_ended", f) < 0)
 		return -1;
-	return p->fate == COUNT_STOCK ? 0 : make_exit(r, p, ROW_SECOND_EXIT, e, date, f);
+	return p->fate == COUNT_IN_STOCK ? 0 : make_exit(r, p, ROW_SECOND_EXIT, e, date, f);
 }
 
-static int make_steps(const struct register_import *r, struct row_plan *p, struct fault *f)
+int row_plan_fill(const struct register_import *r, struct row_plan *p, struct fault *f)
 {
-	int rc = make_arrival(r, p, f) < 0 || make_description(r, p, f) < 0
+	int rc = make_arrival(r, p, f) < 0 || (!p->row->continues && make_description(r, p, f) < 0)
 				 || make_declaration(p, f) < 0
 			 ? -1
 			 : make_exits(r, p, f);
 	for (unsigned disk = 0; rc == 0 && disk < LIST_DISKS_MAX; disk++)
 		rc = make_wipe(r, p, disk, f);
+	keep_worst_wipes(r, p);
 	return rc;
 }
 
-/* --- what rows lack --- */
-
-static bool lacks_price(const struct row_plan *p)
+bool row_plan_lacks_price(const struct row_plan *p)
 {
 	return p->fate == COUNT_SOLD && !cell_of(p, "price") && !cell_of(p, "price_cents");
-}
-
-/* Without its date, a failed wipe or a declaration changes neither the stock nor the alarms. */
-static bool lacks_date(const struct row_plan *p)
-{
-	for (unsigned k = 0; k < ROW_STEPS; k++) {
-		const struct row_step *s = &p->step[k];
-		const char *result = fields_value(&s->event, "result");
-		if (s->event.count && period_is_vague(s->stated)
-		    && (s->stated.from
-			|| (result ? !strcmp(result, "success") : k != ROW_DECLARATION)))
-			return true;
-	}
-	return false;
-}
-
-static void ask_gaps(struct list_plan *plan, unsigned dated_wipes, unsigned undated,
-		     unsigned unpriced)
-{
-	if (dated_wipes)
-		question_add(
-			plan,
-			(struct list_question){
-				MAP_WIPE_DATE, NEED_PERSON,
-				_("The list has dates of wipes, but no results. Does a date mean "
-				  "that the wipe succeeded?"),
-				_("If so, the workshop signs that these devices are erased, and "
-				  "their donors read it on their certificates. If another column "
-				  "has the results, answer no, and then assign that column."),
-				_("A wipe that has only a date"), .count = dated_wipes,
-				.choices = choices_of("success", _("yes, it succeeded"), "unknown",
-						      _("no, do not record it"), NULL) });
-	if (undated)
-		question_add(
-			plan,
-			(struct list_question){
-				MAP_UNDATED, NEED_ANSWER,
-				_("Some rows lack the day of an arrival, a wipe or an exit. May "
-				  "the nearest date of the row be used?"),
-				_("Such a date is shown as estimated. You can write the true one "
-				  "in the list later, and import it again. Otherwise the wipe, or "
-				  "the whole row, is not recorded."),
-				_("A missing date"), .count = undated,
-				.choices = choices_of("estimate", _("yes, as an estimate"), "skip",
-						      _("no, leave it out"), NULL) });
-	const bool may_have_prices =
-		unpriced && !list_has(&plan->list, "price") && !list_has(&plan->list, "price_cents")
-		&& doubt_lacking_field(
-			plan, "price",
-			N_("This column may have the prices of the sales. What does it contain?"));
-	if ((unpriced && !may_have_prices) || list_fixed(&plan->list, "price"))
-		question_add(
-			plan,
-			(struct list_question){
-				"price", NEED_OFFER,
-				_("Some sales have no price. Which price in euros do they get?"),
-				_("A sale cannot be recorded without a price. If you give none, "
-				  "those rows are left out."),
-				_("A missing price"), "text", .count = unpriced });
-}
-
-/* Without an answer, a script has only these rows refused. */
-static void ask_exits_in_stock(struct list_plan *plan, unsigned rows)
-{
-	question_add(
-		plan,
-		(struct list_question){
-			MAP_STOCK_EXIT, NEED_PERSON,
-			_("Some devices are in stock, but have a date of exit. What does it mean?"),
-			_("A device that was lent needs a new wipe. If the column only dates each "
-			  "status, ignore it for these devices."),
-			_("A date of exit of a device in stock"), .count = rows,
-			.choices = choices_of("ignore", _("nothing, ignore it"), "loan",
-					      _("a loan that has ended"), "refuse",
-					      _("an error, leave the row out"), NULL) });
-}
-
-int register_ask_gaps(struct register_import *r, struct fault *f)
-{
-	unsigned dated_wipes = 0, undated = 0, unpriced = 0, exits_in_stock = 0;
-	struct row_plan *p = calloc(1, sizeof *p);
-	if (!p)
-		return fault_set(f, FAULT_IO, "no memory");
-	for (struct register_row *row = r->row; row < r->row + r->row_count; row++) {
-		const struct row_wipe wipe = row_wipe(r, &row->cells, 0);
-		if (row->is_refused || row->is_repeated)
-			continue;
-		p->row = row;
-		dated_wipes += wipe.is_implied && wipe.date;
-		if (make_steps(r, p, f) == 0) {
-			undated += lacks_date(p);
-			unpriced += lacks_price(p);
-		}
-		exits_in_stock += has_exit_in_stock(r, p);
-		row_plan_clear(p);
-	}
-	free(p);
-	if (exits_in_stock)
-		ask_exits_in_stock(r->plan, exits_in_stock);
-	ask_gaps(r->plan, dated_wipes, undated, unpriced);
-	return 0;
 }
 
 int row_step_copy_stated(const struct row_step *s, struct fields *out, struct fault *f)
@@ -516,10 +493,10 @@ static int check_step(const struct register_import *r, const struct row_plan *p,
 
 int row_plan_make(struct register_import *r, struct row_plan *p, struct fault *f)
 {
-	int rc = make_steps(r, p, f) < 0 ? -1 : row_plan_date(r, p, f);
-	if (rc == 0 && lacks_price(p))
+	int rc = row_plan_fill(r, p, f) < 0 ? -1 : row_plan_date(r, p, f);
+	if (rc == 0 && row_plan_lacks_price(p))
 		return fault_set(f, FAULT_INPUT, "the device is sold, but the row has no price");
-	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++)
+	for (unsigned k = p->row->continues ? ROW_WIPE : 0; rc == 0 && k < ROW_STEPS; k++)
 		rc = p->step[k].event.count ? check_step(r, p, k, f) : 0;
 	return rc;
 }
@@ -538,6 +515,8 @@ void row_plan_clear(struct row_plan *p)
 		clear_step(&p->step[k]);
 	clear_step(&p->comeback);
 	clear_step(&p->naming);
+	for (unsigned k = 0; k < ROW_FACTS; k++)
+		fields_clear(&p->fact[k]);
 	fields_clear(&p->links[0]);
 	fields_clear(&p->links[1]);
 	json_decref(p->renumbering);

@@ -118,7 +118,12 @@ static bool note_own(const struct row_plan *p, const struct life_line *line, uns
 
 static void note_line(const struct row_plan *p, const struct life_line *line, struct logged_stay *s)
 {
+	const Trac__Event__BodyCase tag = line->input->event->body_case;
 	unsigned kind = step_of(line->input->event);
+	/* A row states these in place of a wipe. One that was typed does not replace its wipe. */
+	if ((tag == TRAC__EVENT__BODY_MEDIUM_DESTROYED || tag == TRAC__EVENT__BODY_MEDIUM_REMOVED)
+	    && note_own(p, line, ROW_WIPE, s))
+		return;
 	const bool is_first = !s->from;
 	s->from = s->from ? s->from : line_day(line);
 	s->until = kind == ROW_EXIT ? line_day(line) : kind == ROW_RETURN ? 0 : s->until;

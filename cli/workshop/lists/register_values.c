@@ -9,7 +9,6 @@
  *   word, is_answer        its meaning, and whether the user has stated that
  *   remark, lines          for a remark on a wipe, its enum remark_kind and the lines that have it
  *   shortened              that remark as version 1.4.0 asked about it
- *   is_optional            The remark needs no answer.
  *   example                for a pattern such as "CE-#", one of its values
  */
 #include <stdlib.h>
@@ -25,10 +24,8 @@
 #define KEY_SIZE_MAX (FIELD_NAME_SIZE + NAME_FOLDED_SIZE)
 /* With this many unknown donors, one answer may stand for most of them. */
 #define MANY_DONORS 4
-/* A person is asked about each remark on a wipe that has only a date, if there are so few. */
+/* With more plain remarks than this, one answer may stand for all. */
 #define REMARKS_ASKED_MAX 10
-/* A warning names this many rows. */
-#define ROWS_NAMED_MAX 12
 
 struct choice {
 	const char *word, *label;
@@ -45,6 +42,7 @@ static const struct choice statuses[] = {
 	{ "dismantled", N_("dismantled for parts") },
 	{ "lost", N_("lost") },
 	{ "stolen", N_("stolen") },
+	{ "ready", N_("still at the workshop, and refurbished") },
 	{ 0 },
 };
 static const struct choice results[] = {
@@ -53,6 +51,13 @@ static const struct choice results[] = {
 	{ "partial", N_("the wipe is incomplete") },
 	{ "none", N_("not wiped") },
 	{ "no_disk", N_("no disk") },
+	{ "destroyed", N_("the disk was destroyed") },
+	{ "removed", N_("the disk was removed, and is not wiped") },
+	{ 0 },
+};
+static const struct choice sales[] = {
+	{ "solidarity", N_("a solidarity price") },
+	{ "market", N_("a market price") },
 	{ 0 },
 };
 
@@ -63,7 +68,7 @@ static const struct choice ticks[] = {
 };
 #define ASK_TICK N_("Does this sign mean that the step has happened?")
 
-enum { STATUS, RESULT, DONOR, DONOR_TYPE, TECHNIQUE, PUBLIC, RECIPIENT_TYPE, SUBJECTS = 14 };
+enum { STATUS, RESULT, DONOR, DONOR_TYPE, TECHNIQUE, PUBLIC, RECIPIENT_TYPE, SUBJECTS = 16 };
 static const struct subject {
 	const char *field, *question;
 	const struct choice *choices;
@@ -84,6 +89,8 @@ static const struct subject {
 	{ "lent_on", ASK_TICK, ticks, NULL },
 	{ "recycled_on", ASK_TICK, ticks, NULL },
 	{ "returned_on", ASK_TICK, ticks, NULL },
+	{ "grade", N_("Which grade?"), NULL, &trac__grade__descriptor },
+	{ "sale_kind", N_("What kind of price is this?"), sales, NULL },
 };
 
 static json_t *subject_choices(const struct subject *s, bool french)
@@ -116,7 +123,8 @@ static const char *find_known(const struct subject *s, const char *text)
 
 const char *register_known_status(const char *cell)
 {
-	return find_known(&subjects[STATUS], cell);
+	const char *word = find_known(&subjects[STATUS], cell);
+	return word && !strcmp(word, "ready") ? statuses->word : word;
 }
 
 /* --- the cells of a row --- */
@@ -218,8 +226,25 @@ static json_t *find_entry(const struct register_import *r, const char *field, co
 const char *register_meaning(const struct register_import *r, const char *field, const char *cell)
 {
 	const bool is_number = !strcmp(field, "siret");
-	return text_in(find_entry(r, is_number ? "donor" : field, cell),
-		       is_number ? "number" : "word");
+	const json_t *entry = find_entry(r, is_number ? "donor" : field, cell);
+	/* apply_ticks() has given such a row its declaration. */
+	return means(entry, "ready") ? "stock" : text_in(entry, is_number ? "number" : "word");
+}
+
+const char *row_sale_kind(const struct register_import *r, const struct fields *cells)
+{
+	const char *status = row_status(cells), *kind = fields_value(cells, "sale_kind");
+	if (kind)
+		return register_meaning(r, "sale_kind", kind);
+	return has_flag(find_entry(r, "status", status), "is_answer")
+			       || strcasestr(status, "solida")
+		       ? sales->word
+		       : NULL;
+}
+
+json_t *register_sale_choices(void)
+{
+	return subject_choices(&subjects[SUBJECTS - 1], false);
 }
 
 static const char *find_mapped(const struct register_import *r, const char *field, const char *cell)
@@ -325,17 +350,9 @@ static void complete_donor(const struct register_import *r, json_t *entry)
 }
 
 /* Returns the meaning that a value has without an answer, or NULL. */
-static const char *propose_word(const struct register_import *r, const struct subject *s,
-				const char *cell)
+static const char *propose_word(const struct subject *s, const char *cell)
 {
-	const struct list *l = &r->plan->list;
 	const char *word = s->choices == ticks ? "yes" : find_known(s, cell);
-	/* Where other rows state their exits, a recipient alone may have reserved the device. */
-	if (s == &subjects[STATUS] && !strcmp(cell, STATUS_OF_RECIPIENT)
-	    && !r->plan->request->is_attended
-	    && (list_has(l, "status") || list_has(l, "left_on") || list_has(l, "sold_on")
-		|| list_has(l, "given_on")))
-		return "stock";
 	if (!word || s == &subjects[DONOR]
 	    || (s == &subjects[RESULT] && strcmp(word, "success") != 0))
 		return word;
@@ -369,7 +386,7 @@ static json_t *learn(struct register_import *r, const struct subject *s,
 						  : list_column(&r->plan->list, "wiped_on");
 	entry = json_pack("{s:i, s:o, s:o, s:s?, s:i}", "subject", (int)(s - subjects), "cell",
 			  json_text(cell), "column", json_text(column ? column->title : NULL),
-			  "word", propose_word(r, s, cell), "count", 0);
+			  "word", propose_word(s, cell), "count", 0);
 	if (json_object_set_new_nocheck(r->meanings, key, entry) < 0) {
 		fault_set(f, FAULT_IO, "no memory");
 		return NULL;
@@ -417,13 +434,16 @@ static int learn_remarks(struct register_import *r, const struct row_wipe *wipe,
 {
 	const struct list *l = &r->plan->list;
 	const char *result = register_meaning(r, "wipe_result", wipe->result);
-	for (unsigned i = 0; (!*result || !strcmp(result, "success")) && i < l->columns; i++) {
+	const bool is_unwiped = !strcmp(result, "none");
+	for (unsigned i = 0;
+	     (!*result || is_unwiped || !strcmp(result, "success")) && i < l->columns; i++) {
 		const char *cell = list_text(l, i);
 		char text[TEXT_MAX + 1];
-		enum remark_kind kind = *cell && !r->plan->reading.doubt[i].ask
-						? remark_judge(cell, r->plan->reading.topic[i],
-							       wipe->is_implied)
-						: REMARK_NONE;
+		const enum column_topic topic = r->plan->reading.topic[i];
+		if (!*cell || r->plan->reading.doubt[i].ask)
+			continue;
+		enum remark_kind kind = is_unwiped ? remark_judge_unwiped(cell, topic)
+						   : remark_judge(cell, topic, wipe->is_implied);
 		/* The initials after the date of a wipe may also be a code for its result. */
 		if (wipe->is_implied && !strcmp(l->column[i].is.field, "wiped_on")
 		    && cell_find_initials(cell)) {
@@ -461,13 +481,18 @@ int register_learn(struct register_import *r, const struct fields *cells, struct
 		if (rc == 0 && !disk)
 			rc = learn_remarks(r, &wipe, f);
 	}
-	for (const struct subject *s = &subjects[DONOR]; rc == 0 && s < subjects + SUBJECTS; s++) {
-		const char *cell = s == &subjects[DONOR] ? row_donor(cells)
-							 : fields_value(cells, s->field);
+	for (const struct subject *s = &subjects[DONOR_TYPE]; rc == 0 && s < subjects + SUBJECTS;
+	     s++) {
+		const char *cell = fields_value(cells, s->field);
 		if (cell && !(s->choices == ticks && cell_has_date(cell)))
 			rc = count_value(r, s, cell, false, cells, f);
 	}
 	return rc;
+}
+
+int register_learn_donor(struct register_import *r, const struct fields *cells, struct fault *f)
+{
+	return count_value(r, &subjects[DONOR], row_donor(cells), false, cells, f);
 }
 
 /* --- meanings that depend on the other values of a column --- */
@@ -605,14 +630,19 @@ static int apply_remark(struct register_import *r, json_t *entry, struct registe
 	json_t *lines = json_object_get(entry, "lines");
 	const bool skips_dates = means(entry, "")
 				 && plan_setting_is(r->plan, MAP_WIPE_DATE, "unknown");
-	const bool is_result = number_in(entry, "remark") == REMARK_DENIAL
+	const uint64_t kind = number_in(entry, "remark");
+	if (kind == REMARK_PLAIN && means(entry, "") && !skips_dates
+	    && plan_setting_is(r->plan, MAP_REMARKS, "unrelated"))
+		set_answer(entry, "success");
+	const bool is_result = kind >= REMARK_DENIAL
 			       || (!means(entry, "") && !means(entry, "success"));
 	for (size_t k = json_array_size(lines); k-- > 0;) {
 		struct fields *cells =
 			&by_line[json_integer_value(json_array_get(lines, k))]->cells;
 		const struct row_wipe wipe = row_wipe(r, cells, 0);
 		const char *word = register_meaning(r, "wipe_result", wipe.result);
-		if (strcmp(word, "success") != 0 || (skips_dates && wipe.is_implied))
+		if (strcmp(word, kind == REMARK_DISK ? "none" : "success") != 0
+		    || (skips_dates && wipe.is_implied && wipe.date))
 			json_array_remove(lines, k);
 		else if (is_result
 			 && fields_set(cells, "wipe_result", text_in(entry, "cell"), f) < 0)
@@ -634,7 +664,7 @@ static int apply_remarks(struct register_import *r, struct register_row **by_lin
 	return 0;
 }
 
-/* Removes the signs that mean no. The row may then imply another status. */
+/* Removes the signs that mean no, and ticks the step that a status states. */
 static int apply_ticks(struct register_import *r, struct fields *cells, struct fault *f)
 {
 	for (const struct subject *s = subjects; s < subjects + SUBJECTS; s++) {
@@ -645,50 +675,10 @@ static int apply_ticks(struct register_import *r, struct fields *cells, struct f
 		if (!learn(r, &subjects[STATUS], NULL, row_status(cells), cells, f))
 			return -1;
 	}
-	return 0;
-}
-
-/* Names the rows whose wipe is signed beside a remark of that kind, which has no answer. */
-static void warn_of_remarks(struct register_import *r, enum remark_kind kind,
-			    struct register_row **by_line)
-{
-	struct buffer rows = { .max = FAULT_TEXT_MAX / 2 };
-	unsigned count = 0;
-	json_t *entry;
-	const char *name;
-	json_object_foreach(r->meanings, name, entry)
-	{
-		const json_t *lines = json_object_get(entry, "lines");
-		const bool is_meant = means(entry, "") && number_in(entry, "remark") == kind;
-		for (size_t k = 0; is_meant && k < json_array_size(lines); k++) {
-			const struct register_row *row =
-				by_line[json_integer_value(json_array_get(lines, k))];
-			if (count++ < ROWS_NAMED_MAX)
-				write_format(&rows, "%s%u (%s)", rows.used ? ", " : "",
-					     list_row_number(&r->plan->list, row->line), row->key);
-		}
-	}
-	if (count && kind == REMARK_PLAIN)
-		fault_set(plan_warning(r->plan), FAULT_INPUT,
-			  "wipes that have only a date, and a remark that may deny them: %u. They "
-			  "count as successful, so check these lines: %s",
-			  count, text_end(&rows));
-	else if (count)
-		fault_set(plan_warning(r->plan), FAULT_INPUT,
-			  "wipes whose row mentions a failure in another column: %u. They count as "
-			  "successful, so check these lines: %s",
-			  count, text_end(&rows));
-	buffer_clear(&rows);
-}
-
-static void warn_of_recipients(struct register_import *r)
-{
-	const json_t *entry = find_entry(r, "status", STATUS_OF_RECIPIENT);
-	if (means(entry, "stock") && !has_flag(entry, "is_answer"))
-		fault_set(plan_warning(r->plan), FAULT_INPUT,
-			  "rows that have a recipient but no exit, and stay in stock: %u. If these "
-			  "devices have left, add their status or the date of their exit",
-			  (unsigned)number_in(entry, "count"));
+	if (!means(find_entry(r, "status", row_status(cells)), "ready")
+	    || fields_value(cells, "refurbished_on"))
+		return 0;
+	return fields_add(cells, "refurbished_on", "yes", f);
 }
 
 int register_settle_values(struct register_import *r, struct fault *f)
@@ -710,11 +700,6 @@ int register_settle_values(struct register_import *r, struct fault *f)
 	}
 	if (rc == 0)
 		rc = apply_remarks(r, by_line, f);
-	if (rc == 0) {
-		warn_of_remarks(r, REMARK_PLAIN, by_line);
-		warn_of_remarks(r, REMARK_FAILURE, by_line);
-	}
-	warn_of_recipients(r);
 	free(by_line);
 	return rc;
 }
@@ -723,8 +708,7 @@ int register_settle_values(struct register_import *r, struct fault *f)
 
 static bool is_open(const json_t *entry)
 {
-	return means(entry, "") && !*text_in(entry, "listed_type") && number_in(entry, "count")
-	       && !has_flag(entry, "is_optional");
+	return means(entry, "") && !*text_in(entry, "listed_type") && number_in(entry, "count");
 }
 
 /* Within a subject, the open values come first, and then the most frequent ones. */
@@ -795,8 +779,7 @@ static void ask_value(struct register_import *r, const json_t *entry)
 		question_add(
 			r->plan,
 			(struct list_question){
-				key, has_flag(entry, "is_optional") ? NEED_NOTHING : NEED_ANSWER,
-				ask,
+				key, NEED_ANSWER, ask,
 				_("Your answer applies to all rows with this value, also in later imports."),
 				subject, .choices = subject_choices(s, french),
 				.answer = *word ? word : NULL,
@@ -818,27 +801,45 @@ static json_t *released_question(const struct register_import *r, const json_t *
 			 is_donor && *cell && !*text_in(entry, "number"));
 }
 
-/* Marks the remarks that need no answer. A person who accepts dates as successes judges a few. */
-static void mark_optional_remarks(const struct register_import *r)
+static bool is_plain_remark(const json_t *entry)
 {
+	return number_in(entry, "remark") == REMARK_PLAIN && is_open(entry);
+}
+
+/* Returns true if the question about all plain remarks is open. Its answer holds only for these
+ * remarks, so that a later one is asked about. */
+static bool ask_all_remarks(const struct register_import *r)
+{
+	struct buffer examples = { .max = 4000 };
 	unsigned plain = 0;
 	json_t *entry;
 	const char *name;
 	json_object_foreach(r->meanings, name, entry)
-		plain += number_in(entry, "remark") == REMARK_PLAIN && is_open(entry);
-	const bool asks_plain = r->plan->request->is_attended && plain <= REMARKS_ASKED_MAX
-				&& plan_setting_is(r->plan, MAP_WIPE_DATE, "success");
-	json_object_foreach(r->meanings, name, entry)
 	{
-		const uint64_t kind = number_in(entry, "remark");
-		if (kind == REMARK_FAILURE || (kind == REMARK_PLAIN && !asks_plain))
-			json_object_set_new(entry, "is_optional", json_true());
+		if (is_plain_remark(entry) && plain++ < VALUES_SHOWN_MAX)
+			write_format(&examples, "%s%s", examples.used ? "; " : "",
+				     quote_text(strchr(text_in(entry, "cell"), ':') + 2).text);
 	}
+	const bool is_asked =
+		plain > REMARKS_ASKED_MAX
+		&& !question_add(
+			r->plan,
+			(struct list_question){
+				MAP_REMARKS, NEED_ANSWER,
+				_("Some wipes have a remark in their row. Does any of them doubt its wipe?"),
+				_("Read the remarks in the list. If you answer no, the workshop signs that "
+				  "these devices are erased."),
+				_("Remarks beside wipes"), .count = plain,
+				.examples = text_end(&examples),
+				.choices = choices_of("unrelated", _("no, none does"), "each",
+						      _("ask me about each one"), NULL) });
+	buffer_clear(&examples);
+	return is_asked;
 }
 
 void register_ask_values(struct register_import *r)
 {
-	mark_optional_remarks(r);
+	const bool omits_remarks = ask_all_remarks(r);
 	json_t **all = calloc(json_object_size(r->meanings) + 1, sizeof(json_t *));
 	unsigned count = 0, unknown_donors = 0, shown[SUBJECTS] = { 0 };
 	for (void *at = json_object_iter(r->meanings); all && at;
@@ -848,7 +849,8 @@ void register_ask_values(struct register_import *r)
 			json_array_append_new(r->questions, released_question(r, entry));
 		unknown_donors += is_open(entry) && number_in(entry, "subject") == DONOR;
 		all[count] = entry;
-		count += number_in(entry, "count") > 0;
+		count += number_in(entry, "count") > 0
+			 && !(omits_remarks && is_plain_remark(entry));
 	}
 	if (unknown_donors >= MANY_DONORS || list_fixed(&r->plan->list, "donor_type"))
 		question_add(
@@ -871,34 +873,38 @@ void register_ask_values(struct register_import *r)
 }
 
 /* The address book alone remembers a private donor, so that forgetting them leaves nothing. */
-static int save_entry(const struct register_import *r, const json_t *entry, struct fault *f)
+static int save_donor(const struct register_import *r, json_t *entry, struct fault *f)
 {
-	char hex[2 * HASH_SIZE + 1], number[SIRET_SIZE + 2];
+	char number[SIRET_SIZE + 2];
 	const char *word = text_in(entry, "word"), *cell = text_in(entry, "cell");
-	if (subject_of(entry) == &subjects[DONOR] && *cell) {
-		const char *type = *word ? word
-					 : register_meaning(r, "donor_type",
-							    text_in(entry, "listed_type"));
-		struct donor d = { .type = word_value(subjects[DONOR].words, type) };
-		if (d.type == TRAC__DONOR_TYPE__INDIVIDUAL)
-			return 0;
-		snprintf(d.number, sizeof d.number, "%s", text_in(entry, "number"));
-		found_text(d.name, cell, *donor_read_number(cell, number) ? 0 : strlen(cell));
-		if (donor_save(r->home, &d, false, f) < 0 && f->code != FAULT_INPUT)
-			return -1;
+	if (subject_of(entry) != &subjects[DONOR] || !*cell)
+		return 0;
+	const char *type = *word ? word
+				 : register_meaning(r, "donor_type", text_in(entry, "listed_type"));
+	struct donor d = { .type = word_value(subjects[DONOR].words, type) };
+	if (d.type == TRAC__DONOR_TYPE__INDIVIDUAL) {
+		json_object_del(entry, "is_answer");
+		return 0;
 	}
-	return has_flag(entry, "is_answer")
-		       ? saved_answers_set(r->db, SAVED_MEANING, make_stored_key(r, entry, hex),
-					   word, f)
-		       : 0;
+	snprintf(d.number, sizeof d.number, "%s", text_in(entry, "number"));
+	found_text(d.name, cell, *donor_read_number(cell, number) ? 0 : strlen(cell));
+	return donor_save(r->home, &d, false, f) < 0 && f->code != FAULT_INPUT ? -1 : 0;
 }
 
 int register_save_answers(const struct register_import *r, struct fault *f)
 {
-	for (void *at = json_object_iter(r->meanings); at;
-	     at = json_object_iter_next(r->meanings, at)) {
-		if (save_entry(r, json_object_iter_value(at), f) < 0)
-			return -1;
+	char hex[2 * HASH_SIZE + 1];
+	const char *name;
+	json_t *entry;
+	int rc = 0;
+	json_object_foreach(r->meanings, name, entry) rc = rc < 0 ? rc : save_donor(r, entry, f);
+	if (rc < 0 || private_begin(r->db, f) < 0)
+		return -1;
+	json_object_foreach(r->meanings, name, entry)
+	{
+		if (rc == 0 && has_flag(entry, "is_answer"))
+			rc = saved_answers_set(r->db, SAVED_MEANING, make_stored_key(r, entry, hex),
+					       text_in(entry, "word"), f);
 	}
-	return 0;
+	return private_end(r->db, rc, f);
 }

@@ -17,19 +17,13 @@ static bool has_failed(const struct life_line *line)
 	       && e->data_erased->result != TRAC__OUTCOME__SUCCESS;
 }
 
-static bool states_failure(const struct row_step *s)
-{
-	const char *result = fields_value(&s->event, "result");
-	return result && strcmp(result, "success") != 0;
-}
-
 /* --- the event of a step --- */
 
 static bool is_stated_by(const struct row_plan *p, unsigned kind, const struct life_line *line)
 {
 	const struct row_step *s = &p->step[kind];
 	return s->event.count && s->stated.from && s->day == line_day(line)
-	       && states_failure(s) == has_failed(line);
+	       && row_step_is_failure(s) == has_failed(line);
 }
 
 static bool is_stated_later(const struct row_plan *p, unsigned kind, const struct life_line *line)
@@ -67,12 +61,26 @@ static const struct life_line *choose_event(const char *member, const struct row
 void stay_choose_work(const char *member, struct row_plan *p, struct logged_stay *stay)
 {
 	for (unsigned k = ROW_WIPE; k <= ROW_DECLARATION; k++) {
-		if (p->has_part || (stay->own[k] && k != ROW_DECLARATION))
+		const struct life_line *own = stay->own[k];
+		const bool is_removal = own && line_step(own, member) == ROW_STEPS;
+		if (!is_removal && (p->has_part || (own && k != ROW_DECLARATION)))
 			stay->own[k] = choose_event(member, p, k, stay->own[k]);
 		/* The hashes of an inserted row were those of another row. */
 		if (p->has_part && !stay->own[k])
 			p->hashes.of[k][OWN_FAMILY] = 0;
 	}
+}
+
+int stay_keep_failure_days(struct row_plan *p, const struct logged_stay *stay, struct fault *f)
+{
+	for (unsigned k = ROW_WIPE; k < ROW_DECLARATION; k++) {
+		struct row_step *s = &p->step[k];
+		const struct life_line *own = stay->own[k];
+		if (row_step_is_failure(s) && !s->stated.from && has_failed(own)
+		    && line_day(own) < s->day && row_step_set_day(s, line_day(own), f) < 0)
+			return -1;
+	}
+	return 0;
 }
 
 /* --- a failure that the row no longer states --- */
@@ -96,7 +104,7 @@ static bool drops_failure(const struct register_import *r, const struct row_plan
 	const struct row_step *s = &p->step[kind];
 	if (!has_failed(own))
 		return false;
-	if (states_failure(s))
+	if (row_step_is_failure(s))
 		return changes_has(p, kind, "date") && has_success_between(p, s->day, own);
 	if (!s->event.count)
 		return changes_may_withdraw(r, p, kind, own);
@@ -107,17 +115,14 @@ static bool drops_failure(const struct register_import *r, const struct row_plan
 	return !p->has_earlier || r->plan->option.again || changes_has(p, kind, "result");
 }
 
-/* A script may leave the question open if the row has no wipe now, and the failure then stays. */
 static const char *ask(struct register_import *r, const struct row_plan *p, unsigned kind,
 		       const struct life_line *own)
 {
-	const bool is_replaced = p->step[kind].event.count > 0;
 	const char *device = p->row->key;
 	char key[2 * TEXT_MAX], text[4 * TEXT_MAX], subject[2 * TEXT_MAX], day[TIME_TEXT];
 	snprintf(key, sizeof key, "failed:%s:%s", device, date_text(line_day(own), 0, false, day));
 	const char *answer = register_find_answer(r, key, "failed:*", "real");
-	const bool is_open = !answer && (is_replaced || r->plan->request->is_attended);
-	if (!register_may_ask(r, p->row, kind, is_open))
+	if (!register_may_ask(r, p->row, kind, !answer))
 		return answer;
 	snprintf(text, sizeof text,
 		 _("The wipe of %s failed on %s, but its row no longer has that failure. Was the "
@@ -126,7 +131,7 @@ static const char *ask(struct register_import *r, const struct row_plan *p, unsi
 	snprintf(subject, sizeof subject, _("The failed wipe of %s"), device);
 	if (!answer)
 		fault_set(
-			is_open ? question_refusal(r->plan) : plan_warning(r->plan), FAULT_INPUT,
+			question_refusal(r->plan), FAULT_INPUT,
 			"the row of %s no longer has its failed wipe, which stays recorded. Import "
 			"the list in a terminal, or write in a file for --map %s=real, or "
 			"%s=mistake if that wipe did not fail",
@@ -134,7 +139,7 @@ static const char *ask(struct register_import *r, const struct row_plan *p, unsi
 	return question_add(
 		r->plan,
 		(struct list_question){
-			key, is_replaced ? NEED_ANSWER : NEED_PERSON, text,
+			key, NEED_ANSWER, text,
 			_("A mistake is corrected. A real failure stays recorded, and only a "
 			  "later wipe makes the device erased. Check that this list is not an "
 			  "older copy."),

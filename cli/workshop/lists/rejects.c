@@ -19,9 +19,9 @@ void reject_place(const struct list_plan *i, unsigned line, struct fault *why)
 		fault_prefix(why, "sheet \"%.60s\", row %u", list_tab(&i->list, line)->sheet->name,
 			     list_row_number(&i->list, line));
 	else if (i->list.source.workbook)
-		fault_prefix(why, "row %u", line);
+		fault_prefix(why, "row %u", list_row_number(&i->list, line));
 	else
-		fault_prefix(why, "line %u", line);
+		fault_prefix(why, "line %u", list_row_number(&i->list, line));
 }
 
 void reject_show(const struct list_plan *i, unsigned number, unsigned line, const struct fault *why)
@@ -58,6 +58,8 @@ int reject_row(struct list_plan *i, const struct fields *l, const struct fault *
 	snprintf(row->what, sizeof row->what, "%.40s%s%.50s", maker ? maker : "",
 		 maker && serial ? " " : "", serial ? serial : "");
 	hash_bytes(i->list.csv.text, i->list.csv.used, &row->hash);
+	/* The devices of one row wait separately. */
+	row->hash.b[0] ^= (uint8_t)(i->list.parts.next > 1 ? i->list.parts.next : 0);
 	return row->why && row->why_parts && row->row ? 0 : fault_set(f, FAULT_IO, "no memory");
 }
 

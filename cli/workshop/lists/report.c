@@ -16,6 +16,7 @@ static const char *const passed_text[] = {
 	[PASSED_NOTE] = N_("a private note"),
 	[PASSED_LOCK] = N_("a lock, where the cell states one"),
 	[PASSED_DISK] = N_("a disk of the device"),
+	[PASSED_PART] = N_("further devices of the row"),
 	[PASSED_TWICE] = N_("not recorded: this column duplicates another column"),
 	[PASSED_KIND] = N_("not recorded: this column does not apply to this kind of event"),
 	[PASSED_SCOPE] = N_("not recorded: the donor who assigned these inventory numbers is "
@@ -68,7 +69,7 @@ static void write_columns(const struct list_plan *i, enum passed why, const char
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
 		if (!c->passed || !c->filled || c->passed == PASSED_NOTE || c->passed == PASSED_LOCK
-		    || c->passed == PASSED_DISK || column_has_donor_names(c)
+		    || c->passed == PASSED_DISK || c->passed == PASSED_PART || column_has_donor_names(c)
 		    || (c->passed == PASSED_KIND) != (why == PASSED_KIND))
 			continue;
 		write_format(&titles, "%s%s", titles.used ? ", " : "",
@@ -137,7 +138,7 @@ void lists_find_doubts(const struct list *l, struct doubts *out)
 				write_format(&titles, "%s%s", titles.used ? ", " : "", c->title);
 		}
 	}
-	if (titles.used)
+	if (titles.used && !list_column(l, "kind"))
 		fault_set(next(out), FAULT_INPUT,
 			  "empty cells in these columns: %s (if cells are merged, only the first "
 			  "row has the value; copy it into each row)", text_end(&titles));
@@ -147,11 +148,12 @@ void lists_find_doubts(const struct list *l, struct doubts *out)
 		fault_set(next(out), FAULT_INPUT,
 			  "the donor that you gave does not apply to rows that name another one. To give "
 			  "the SIRET of each donor, write siret:NAME=NUMBER in a file for --map");
-	for (const struct tab *t = l->tab; !l->needs_sheet && t < l->tab + l->tabs; t++) {
-		if (t->sheet->partly_struck)
+	for (const struct tab *t = l->tab; l->map->subject && t < l->tab + l->tabs; t++) {
+		const struct row_set *rows = &t->sheet->partly_struck_rows;
+		if (rows->count)
 			fault_set(next(out), FAULT_INPUT, "rows with some text that is struck through, "
 				  "which are also imported: %u, the first in row %u",
-				  t->sheet->partly_struck, t->sheet->partly_struck_row);
+				  rows->count, rows->row[0]);
 	}
 	for (unsigned k = 0; k < l->columns; k++) {
 		const struct column *c = &l->column[k];
@@ -213,8 +215,11 @@ void report_reading(const struct list_plan *i)
 			     number_text(i->found.empty, french, a),
 			     number_text(i->found.totals, french, b),
 			     number_text(i->found.titles, french, d));
-	if (l->source.letters)
-		write_format(&text, _("character encoding: %s\n"), l->source.letters);
+	if (*l->source.encoding)
+		write_format(&text, _("character encoding: %s\n"), l->source.encoding);
+	if (*l->accented.text)
+		write_format(&text, _("a cell with accents, as it was decoded: %s\n"),
+			     safe(l->accented.text));
 	if (i->count.wipes)
 		write_format(&text, list_column(l, "result")
 			? _("wipes recorded as successful, because their cells state it: %s\n")

@@ -36,12 +36,34 @@ static unsigned find_rival_line(const struct list_plan *plan, const struct colum
 	return first;
 }
 
+/* Two columns may have the two parts of a name, and each disk of a register may have its own. */
+static bool may_overlap(const struct list *l, const struct column *c)
+{
+	const bool is_of_wipe = !strcmp(c->is.field, "wipe_result")
+				|| !strcmp(c->is.field, "wiped_on");
+	return c->is.is_mapped
+	       && (!strcmp(c->is.field, "recipient")
+		   || (is_of_wipe && list_kind(l) != kind_by_name("data_erased")));
+}
+
+/* Gives a further column of wipes to the next disk that has none. */
+static void assign_next_disk(struct list *l, struct column *c)
+{
+	char field[FIELD_NAME_SIZE];
+	for (unsigned disk = 2; c->passed && disk <= LIST_DISKS_MAX; disk++) {
+		snprintf(field, sizeof field,
+			 c->holds == HOLDS_DATE ? "wiped%u_on" : "wipe%u_result", disk);
+		if (!list_column(l, field))
+			list_assign(l, c, field);
+	}
+}
+
 bool sharing_drop_displaced(struct list_plan *plan)
 {
 	const struct list *l = &plan->list;
 	const unsigned typed = plan->request->answers ? plan->request->answers->column.count : 0;
 	for (unsigned i = 0; i < l->columns; i++) {
-		if (!l->column[i].is.is_mapped)
+		if (!l->column[i].is.is_mapped || may_overlap(l, &l->column[i]))
 			continue;
 		const unsigned own = find_line(plan, &l->column[i]),
 			       rival = find_rival_line(plan, &l->column[i]);
@@ -50,7 +72,7 @@ bool sharing_drop_displaced(struct list_plan *plan)
 		    || (rival >= typed && own < plan->stated_columns))
 			continue;
 		if (rival >= plan->stated_columns) {
-			doubt_column(plan, i, NEED_ANSWER, NULL, ASK_RIVAL);
+			doubt_column(plan, i, NULL, ASK_RIVAL);
 			continue;
 		}
 		plan->stated_columns -= own < plan->stated_columns;
@@ -88,7 +110,12 @@ void sharing_join_columns(struct list_plan *plan)
 		} else if (partner && partner->is.is_mapped && c->holds != HOLDS_DATE
 			   && strcmp(c->is.field, "donor") != 0) {
 			/* columns.c finds the fields of dates and donors. */
-			doubt_column(plan, i, NEED_PERSON, c->is.field, ASK_RIVAL);
+			doubt_column(plan, i, c->is.field, ASK_RIVAL);
+		} else if (c->passed == PASSED_TWICE && may_overlap(l, c)) {
+			if (!strcmp(c->is.field, "recipient"))
+				c->passed = PASSED_NOT;
+			else
+				assign_next_disk(l, c);
 		}
 	}
 }

@@ -33,8 +33,6 @@
 #define MANY_VALUES 20
 /* The rows in which the other columns are searched for types. */
 #define SAMPLE_ROWS 200
-/* The most warnings about values without an answer. */
-#define WARNINGS_MAX 8
 
 static const ProtobufCEnumDescriptor *const types = &trac__device_type__descriptor;
 
@@ -43,6 +41,22 @@ static int type_of(const char *text)
 {
 	const int type = text ? word_value(types, cell_word(FIELD, text)) : 0;
 	return type > 0 ? type : 0;
+}
+
+/* Returns the type in a text such as « Tour HP ProDesk 400 », whose first words name it, or 0. */
+static int type_of_description(const char *text)
+{
+	char words[TEXT_MAX + 1], next[32];
+	for (const char *at = text; (at = strchr(at, ' ')); at++) {
+		snprintf(words, sizeof words, "%.*s", (int)(at - text), text);
+		snprintf(next, sizeof next, "%.*s", (int)strcspn(at + 1, " "), at + 1);
+		/* « Portable Samsung » may be a phone. */
+		if (type_of(words) && cell_word("maker", next) != next
+		    && !(title_equal(words, "portable")
+			 && cell_answer("is_phone_maker", next) == ANSWER_YES))
+			return type_of(words);
+	}
+	return 0;
 }
 
 static bool is_computer(const char *text)
@@ -183,6 +197,11 @@ static void find_meaning(struct list_plan *plan, struct private_db *db, json_t *
 	const char *answer = find_mapped(plan, cell);
 	answer = answer ? answer : former;
 	const char *word = answer ? answer : parse_answer(cell);
+	/* « Ordinateur » is a question unless a model shows which. */
+	if (!answer && is_computer(cell)
+	    && number_in(entry, "unclear") == number_in(entry, "count"))
+		word = NULL;
+	word = word ? word : word_of(types, type_of_description(cell), false);
 	json_object_update_new(entry, json_pack("{s:s?, s:b, s:s?}", "word", word, "is_answer",
 						answer != NULL, "former", former));
 	buffer_clear(&saved);
@@ -221,7 +240,7 @@ static void ask(struct list_plan *plan, const json_t *entry)
 	question_add(
 		plan,
 		(struct list_question){
-			spelling_make_key(FIELD, cell, key), NEED_PERSON, text,
+			spelling_make_key(FIELD, cell, key), NEED_ANSWER, text,
 			_("Your answer applies to all rows with this value, also in later imports."),
 			subject, .choices = choices, .answer = *word ? word : NULL,
 			.count = (unsigned)number_in(entry, "count") });
@@ -230,20 +249,8 @@ static void ask(struct list_plan *plan, const json_t *entry)
 static void warn(struct list_plan *plan, const json_t *entry)
 {
 	const char *cell = text_in(entry, "cell");
-	char key[SHOWN_KEY_SIZE];
-	if (plan->found.doubts.count >= WARNINGS_MAX)
-		return;
 	const uint64_t unclear = means(entry, TYPE_COMPUTER) ? number_in(entry, "unclear") : 0;
-	/* If no model shows the type, one answer may be right for all rows. */
-	if ((means(entry, "") || unclear == number_in(entry, "count"))
-	    && !plan->request->is_attended)
-		fault_set(plan_warning(plan), FAULT_INPUT,
-			  "rows with the unknown type \"%s\": %u. A device without a type does not "
-			  "count in the FNE indicator. In a file for --map, write "
-			  "%s=TYPE, with a type such as laptop, desktop or other",
-			  quote_text(cell).text, (unsigned)number_in(entry, "count"),
-			  spelling_make_key(FIELD, cell, key));
-	else if (unclear)
+	if (unclear)
 		fault_set(
 			plan_warning(plan), FAULT_INPUT,
 			"rows with the type \"%s\" whose model does not show which computer it is: "
@@ -257,7 +264,7 @@ static void doubt_second_columns(struct list_plan *plan, const struct column *re
 {
 	for (unsigned i = 0; !read->is.is_mapped && i < plan->list.columns; i++) {
 		if (plan->list.column[i].passed == PASSED_TWICE && plan->reading.has_own_types[i])
-			doubt_column(plan, i, NEED_PERSON, FIELD, ASK_RIVAL);
+			doubt_column(plan, i, FIELD, ASK_RIVAL);
 	}
 }
 
@@ -276,7 +283,7 @@ static void doubt_unread_columns(struct list_plan *plan)
 				       || !strcmp(c->is.field, "nature");
 		if (is_unread && !c->is.is_mapped && like
 		    && 3 * like >= (c->rows < SAMPLE_ROWS ? c->rows : SAMPLE_ROWS))
-			doubt_column(plan, i, NEED_PERSON, FIELD,
+			doubt_column(plan, i, FIELD,
 				     N_("This column may have the types of the devices. What does "
 					"it contain?"));
 	}
@@ -303,14 +310,15 @@ void types_plan(struct list_plan *plan)
 		unknown += means(entry, "") && !is_known(entry);
 	}
 	private_close(db);
-	if (unknown > MANY_VALUES && plan->request->is_attended && !read->is.is_mapped) {
-		doubt_column(plan, (unsigned)(read - plan->list.column), NEED_ANSWER, FIELD,
+	if (unknown > MANY_VALUES && !read->is.is_mapped) {
+		doubt_column(plan, (unsigned)(read - plan->list.column), FIELD,
 			     N_("This column has many unknown types. What does it contain?"));
 		return;
 	}
 	json_object_foreach(plan->types, key, entry)
 	{
-		if (column_of(plan, entry)->passed || is_known(entry))
+		if (column_of(plan, entry)->passed || is_known(entry)
+		    || (!is_answer(entry) && type_of_description(text_in(entry, "cell"))))
 			continue;
 		warn(plan, entry);
 		asked += means(entry, "");
@@ -370,7 +378,10 @@ bool types_lacks_answer(const struct list_plan *plan)
 const char *row_guess_type(const struct fields *row)
 {
 	const char *stated = fields_value(row, FIELD), *model = fields_value(row, "model");
-	return stated || !model ? stated : word_of(types, (int)found_type("", model), false);
+	if (stated || !model)
+		return stated;
+	const int type = type_of_description(model);
+	return word_of(types, type ? type : (int)found_type("", model), false);
 }
 
 int row_take_type(const struct list_plan *plan, struct fields *row, struct fault *f)
@@ -379,6 +390,9 @@ int row_take_type(const struct list_plan *plan, struct fields *row, struct fault
 	if (find_unknown_word(plan, &entry)) {
 		if (means(entry, ""))
 			return 0;
+		if (!fields_value(row, "model") && type_of_description(text_in(entry, "cell"))
+		    && fields_add(row, "model", text_in(entry, "cell"), f) < 0)
+			return -1;
 		/* Only an answer overrides a type that the mapping gives to all rows. */
 		if (is_answer(entry) || !type_of(fields_value(row, FIELD)))
 			fields_drop(row, FIELD);

@@ -170,7 +170,7 @@ int territories_read(struct territories *t, const char *path, struct fault *f)
 {
 	struct source source;
 	struct csv csv = { .in = NULL };
-	int rc = source_open(&source, path, f);
+	int rc = source_open(&source, path, NULL, f);
 	if (rc == 0 && !source.in)
 		rc = source_sheet(&source, 0, f);
 	if (rc == 0)

@@ -4,8 +4,9 @@ values    Values that differ in more than case and spaces have separate answers.
 memory    An answer survives any change of the other columns, and applies to no other list.
 titles    Columns may share a title, and can be changed before any question is answered.
 doubts    A doubt has no default, and a script gets no guess.
-remarks   A word for a failure needs an answer, or gets a warning that names its row.
-released  The lists, mappings and answers of released versions keep working.
+remarks   A remark beside a wipe, and a word for a failure anywhere in its row, need an answer.
+released  The lists, mappings and answers of released versions give the same, once each doubt
+          has an answer.
 
 usage: answers.py PROGRAM HOME DIRECTORY PART
 """
@@ -21,7 +22,9 @@ PROGRAM, HOME, WORK, PART = sys.argv[1:]
 NUMBERS = itertools.count(100)
 IN, WIPED, OUT = '15/01/2026', '19/01/2026', '20/02/2026'
 SERIAL, ARRIVAL, WIPE, EXIT = 'N° de série', "Date d'entrée", "Date d'effacement", 'Date de sortie'
-USUAL = ['kind=history', 'donor_type=company', 'undated=estimate']
+COMMON = ['donor_type=company', 'wipe_date=success', 'sales=solidarity', 'public_column=none',
+          'refurbished_on_column=none', 'device_type_column=none']
+USUAL = ['kind=history', 'undated=estimate', *COMMON]
 
 
 def sheet(columns):
@@ -128,11 +131,11 @@ def check_memory():
            'wipe_result:Oui=none', 'status:Parti=recycled')
     for columns, fate in (dated, 'given'), (inverse, 'recycled'):
         for changed in changes_of(columns):
-            result = run(changed, usual=['donor_type=company'])
+            result = run(changed, usual=['donor_type=company', *COMMON[2:]])
             assert count(result, fate) and not count(result, 'corrected', 'withdrawn'), changed
             same(erased(result), fate == 'recycled' and len(changed[0][1]) > 2, changed)
-        record(next(changes_of(columns)))
-        same(count(run(columns), 'new', 'corrected', 'withdrawn'), 0)
+        record(next(changes_of(columns)), usual=[])
+        same(count(run(columns, usual=[]), 'new', 'corrected', 'withdrawn'), 0)
     same(asked(run(sheet({'Effacé': ['Non'] * 2, **same_for_all}))), ['status:Parti'])
     same(erased(run(sheet({'Effacé': ['Non'] * 2, **same_for_all}), 'status:Parti=given')), 0)
     renamed = [(title.replace('Données présentes', 'Effacé'), cells) for title, cells in inverse]
@@ -146,7 +149,8 @@ def check_titles():
             ('Type', ['Portable'] * 2), ('Date', [WIPED] * 2), ('Résultat', ['OK', 'KO']),
             ('Date', [OUT, '']), ('Type', ['Don', ''])])]
     columns = grouped()
-    same(asked(run(columns)), ['column:Date #2', 'column:Date #3', 'column:Type #2'])
+    same(asked(run(columns)), ['column:Date #2', 'column:Date #3', 'column:Résultat',
+                               'column:Type #2'])
     result = run(columns, 'Date #2 -> wiped_on', 'Date #3 -> left_on', 'Type #2 -> status')
     same([erased(result), count(result, 'given'), count(result, 'estimated')], [1, 1, 0])
     talk(columns, 'history', 'wiped_on', 'left_on', 'status', 'company', 'yes')
@@ -155,7 +159,8 @@ def check_titles():
          [f'column:Date #{n}' for n in (2, 3, 4)])
 
     columns = sheet({'Statut': ['Bon', 'Moyen'], 'Où': ['Rayon', 'Dehors'], EXIT: ['', OUT]})
-    talk(columns, 'history', 'c', '5', 'status', 'given', 'stock', 'company', 'yes')
+    talk(columns, 'history', 'c', '5', 'status', 'given', 'stock', 'company', 'none',
+         'none', 'none', 'yes')
     same([count(run(columns), name) for name in ('given', 'in_stock', 'new')], [1, 1, 0])
 
 
@@ -195,21 +200,23 @@ def check_remarks():
             return sheet({WIPE: [WIPED] * 2, **result, title: ['', text]})
         for title, text in (('Remarques', 'échec'), ('Notes atelier', 'bon état, à refaire'),
                             ('Observations', 'disque non détecté'), ('Disque dur', 'KO'),
-                            ('Commentaire', 'pas de housse\nerreur'), ('Divers', 'wipe raté')):
+                            ('Commentaire', 'pas de housse\nerreur'), ('Divers', 'wipe raté'),
+                            ('Batterie', 'échec'), ('Son', 'une erreur'), ('Note', 'écran KO'),
+                            ('Remarques', 'reste le 2e')):
             columns = with_remark(title, text)
             key, = asked(run(columns))
             same(erased(run(columns, key + '=failure')), 1, key)
             same(erased(run(columns, key + '=success')), 2, key)
-        for title, text in ('Batterie', 'échec'), ('Son', 'une erreur'), ('Note', 'écran KO'):
-            columns = with_remark(title, text)
-            first, second = columns[0][1]
-            said = warnings(run(columns))
-            assert f'3 ({second})' in said and first not in said, (title, said)
     columns = sheet({WIPE: [WIPED] * 2, 'Remarques': ['', 'bloqué à 40 %'], 'Lot': ['A', 'B']})
-    assert columns[0][1][1] in warnings(run(columns))
-    talk(columns, 'history', 'company', 'success', 'failure', 'yes')
+    talk(columns, 'history', 'failure', 'company', 'success', 'yes')
     result = run(columns)
     same([count(result, 'new', 'corrected'), warnings(result)], [0, ''])
+    many = sheet({WIPE: [WIPED] * 13, 'Remarques': [*(f'rayure {n}' for n in range(12)), 'échec']})
+    same(asked(run(many)), ['remarks', 'wipe_result:Remarques: échec'])
+    same(erased(record(many, 'remarks=unrelated', 'wipe_result:Remarques: échec=failure')), 12)
+    same(asked(run(many)), [])
+    many[-1][1][0] = 'a planté'
+    same(asked(run(many)), ['wipe_result:Remarques: a planté'])
 
 
 def released_lists():
@@ -230,9 +237,17 @@ def released_lists():
          'Bénéficiaire': ['', 'CCAS', 'CCAS', '']})]
 
 
+def run_answered(columns, **options):
+    """Answers that no doubtful column or remark of released_lists() means anything."""
+    lines = [f'{key[7:]} -> -' if key.startswith('column:')
+             else f'{key}={"stock" if key.startswith("status:") else "success"}'
+             for key in asked(run(columns, usual=COMMON))]
+    return run(columns, *lines, usual=COMMON, **options)
+
+
 def check_released_lists():
     for columns, wipes in released_lists():
-        result = run(columns, usual=['donor_type=company'])
+        result = run_answered(columns)
         same(erased(result), wipes, columns)
         same(count(result, 'in_stock'), 2 if EXIT in dict(columns) else 4, columns)
     same(count(run(sheet({'Statut': ['Livré', 'LIVRE', 'Hors-service']}), 'status:livré=given',
@@ -249,19 +264,22 @@ def upgrade(is_before, version):
             result = run(columns, usual=['donor_type=company'], records=True)
             same([result['status'], result['recorded']], [65, 0], columns)
             continue
-        result = record(columns, usual=['donor_type=company'])
-        same(result['recorded'] > 0, is_before, columns)
-        same(record(columns, usual=['donor_type=company'], piped=True)['recorded'], 0, columns)
+        if is_before:
+            assert record(columns, usual=['donor_type=company'])['recorded'], columns
+        for piped in [] if is_before else [False, True]:
+            result = run_answered(columns, records=True, piped=piped)
+            same([result['status'], result['recorded']], [0, 0], columns)
     own = sheet({WIPE: [WIPED] * 2, 'Statut': ['Parti', 'En stock'], EXIT: [OUT, ''],
                  'Modèle': ['840'] * 2})
     if is_before:
         record(own, 'status:Parti=given', *['wipe_date=unknown'] * (version == '1.4.0'),
-               usual=USUAL[:2])
+               usual=['kind=history', 'donor_type=company'])
         return
     for columns, piped in itertools.product([own, [*own, ('Couleur', ['noir'] * 2)]], (0, 1)):
         grown = [(title, [*cells, '5CG8999ZZ' if title == SERIAL else cells[0]])
                  for title, cells in columns]
-        result = run(grown, usual=['donor_type=company'], piped=piped)
+        result = run(grown, usual=COMMON[:2 if version == '1.3.0' else 1] + COMMON[2:],
+                     piped=piped)
         same([count(result, 'given'), erased(result)], [2, version == '1.3.0'], columns)
     same(asked(run(sheet({'Devenir': ['Parti', 'Donné']}))), ['status:Parti'])
 

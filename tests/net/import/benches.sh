@@ -329,7 +329,13 @@ optional_cells() {
 	import_list don.csv
 	imported ".recorded == $1 and .waiting == 0"
 }
-case_everyday_device_types() { optional_cells 8 'device_type:Client léger='; }
+case_everyday_device_types() {
+	{ cat "$IN/r.map" && printf 'device_type:%s=desktop\n' PC Ordinateur 'Client léger' \
+		'Station de travail' Space-saving; } >"$WORK/types.map"
+	printf 'device_type:%s=other\n' "Station d'accueil" Vidéoprojecteur >>"$WORK/types.map"
+	import --map "$WORK/types.map" --date 2026-12-01 don.csv
+	imported '.recorded == 8 and .waiting == 0'
+}
 case_purchase_date_unknown() { optional_cells 6 "cannot be read in column Date d'achat"; }
 
 # Each case runs in a subshell, so that one failure does not hide the others.

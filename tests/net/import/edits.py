@@ -250,10 +250,9 @@ def check_older():
     load(layout, older, lines)
     load(layout, newer, lines, failure='real')
     before = [steps(one) for one in older]
-    # A row that had a success refuses the list. One that had no wipe only gets a warning.
-    for result, status in ('OK', 65), ('', 0):
+    for result in 'OK', '':
         rows = [old if old['result'] == result else new for old, new in zip(older, newer)]
-        assert run('import', write(layout, rows), *options(lines))[0] == status * (rows != newer)
+        assert run('import', write(layout, rows), *options(lines))[0] == 65 * (rows != newer)
         assert before == [steps(one) for one in older], 'a script has changed a wipe'
     load(layout, older, lines, failure='real')
     for copy in older, newer, older:

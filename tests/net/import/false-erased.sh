@@ -111,7 +111,7 @@ assert_json '.devices[0].events[0].body | .device_type == "desktop" and .memory_
 assert_json '.devices[0].events[0].body.device_type == "smartphone"' trac shop show R58TST827 --json
 
 say "nothing in its row may contradict the date of a wipe"
-map donor_type=company
+map donor_type=company wipe_date=success
 row() { list "Date d'entrée;S/N;Marque;Statut;$1" "13/01/2025;5CG8311AAA;HP;$2"; }
 for cells in 'Effacement;Résultat=Oui;Échec' 'Résultat;Effacement réussi=OK;Non' 'Réussi ?=Non' \
 	'Effacement (disque 1);Effacement (disque 2)=OK;Échec' \
@@ -126,7 +126,7 @@ refused 65 'yet to be wiped' import
 row 'Effacé le;Effacement' 'Stock;15/01/2025;OK'
 echo '13/01/2025;5CG8311AAA;HP;Stock;16/01/2025;Échec' >>"$WORK/list.csv"
 refused 65 'line 3 has the same device' import
-map kind=history donor_type=company
+map kind=history donor_type=company wipe_date=success
 for cell in '15/01/2025 échec' '15/01/2025 10:30 FAILED'; do
 	row 'Effacé le' "Stock;$cell"
 	refused 65 date import

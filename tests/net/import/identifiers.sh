@@ -16,7 +16,7 @@ cyrillic=$'5\xd0\xa1G8TSTID2'
 
 say "rows with a phrase, a Cyrillic letter or a spreadsheet's number wait for the true serial"
 printf '%s\n' 'N° de série;Marque;Type' 'étiquette arrachée;HP;Portable' "$cyrillic;HP;Portable" \
-	'4E+12;HP;Portable' '5CG8TSTID1;HP;Portable.' >"$WORK/list.csv"
+	'4E+12;HP;Portable' '5CG8TSTID1;HP;Portable' >"$WORK/list.csv"
 exits 65 trac alpha import --json --map "$WORK/map" "$WORK/list.csv"
 json_matches '.recorded == 1 and .waiting == 3' cat "$WORK/out" || fail "$(cat "$WORK/out")"
 assert_json '[.items[].why | scan("phrase|Cyrillic|4E.12")] == ["phrase", "Cyrillic", "4E+12"]' \

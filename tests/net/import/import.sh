@@ -244,7 +244,7 @@ asked() {
 told() { tr -s ' \r\n' ' ' <"$WORK/out" | grep -qF -- "$1" || fail "no \"$1\" in: $(cat "$WORK/out")"; }
 size=$(field alpha own_size)
 asked 1 '?' quit
-told 'and are recorded as received'
+told 'are here are recorded as received'
 told 'nothing was recorded. Run the same command'
 asked 1 no '' '-' '?' quitter
 told 'answer with a number or a word from the list'

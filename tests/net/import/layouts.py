@@ -40,7 +40,9 @@ MEANINGS = {'status': {text: fate for words in (FRENCH, OWN_WORDS, GLPI, SNIPE)
                        for fate, text in words.items()} | {'(recipient)': 'given'},
             'wipe_result': RESULTS, 'device_type': TYPES}
 ANSWERS = {'kind': 'history', 'undated': 'estimate', 'wipe_date': 'success', 'sheet': '*',
-           'donor_type': 'company', 'price': '50', 'exit_in_stock': 'ignore'}
+           'donor_type': 'company', 'price': '50', 'exit_in_stock': 'ignore',
+           'sales': 'solidarity', 'remarks': 'unrelated', 'public_column': 'none',
+           'refurbished_on_column': 'none', 'device_type_column': 'none'}
 MONTHS = ('janvier février mars avril mai juin juillet août septembre octobre novembre '
           'décembre').split()
 
@@ -232,6 +234,8 @@ def answer(layout, question):
     results = [one.title for one in layout.columns if one.field == 'wipe_result']
     if key == 'wipe_date' and results:
         return f'{results[0]} -> wipe_result'
+    if subject == 'wipe_result' and ': ' in cell:  # a remark about something else
+        return f'{key}=success'
     if subject in MEANINGS:
         return f'{key}={MEANINGS[subject][cell]}'
     return f'{key}={ANSWERS["donor_type" if subject == "donor" else key]}'
@@ -244,11 +248,7 @@ def options(lines):
 
 
 def needs_answer(question):
-    """A script need not answer some questions that a person is asked."""
-    return question['state'] == 'open' or (
-        question['state'] == 'optional'
-        and question['key'].partition(':')[0] in ('price', 'wipe_date', 'exit_in_stock', 'column',
-                                                  'device_type', 'failed'))
+    return question['state'] == 'open' or (question['state'], question['key']) == ('optional', 'price')
 
 
 def settle(layout, path):

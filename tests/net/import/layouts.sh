@@ -24,5 +24,5 @@ for LANGUAGE in en fr; do
 		>>"$WORK/own.csv"
 	assert_json 'all(.columns[]; .field)
 		and (.history.counts | .sold == 1 and .erased_by_result == 1)' \
-		trac shop import --dry-run --json "$WORK/own.csv"
+		trac shop import --dry-run --json --map <(echo sales=solidarity) "$WORK/own.csv"
 done

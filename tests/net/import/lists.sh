@@ -296,7 +296,8 @@ list screens.csv 'Ecran;N° de série;Unité centrale;N° de série;Date de réc
 imported 65 'line 2 has two serial numbers' --map "$WORK/came.map" "$WORK/screens.csv"
 hasnt CN0TSTUC3E
 sed -i '1s/Ecran;N° de série;/Ecran;N° de série écran;/' "$WORK/screens.csv"
-imported 0 'recorded: 1' --map "$WORK/came.map" "$WORK/screens.csv"
+imported 0 'recorded: 2' --map "$WORK/came.map" "$WORK/screens.csv"
+has CN0TSTUC3E '"screen"'
 has CZCTSTUC3 '"received"'
 
 say "what cannot be read says its true cause, and what to do instead, which helps"

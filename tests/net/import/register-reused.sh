@@ -13,7 +13,8 @@ trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop
 TITLES="N° de série;Marque;Date d'entrée;Effacé;Statut;Date de sortie;Bénéficiaire"
 list() { printf '%s\n' "$TITLES" "$@" >"$WORK/list.csv"; }
-map() { printf '%s\n' kind=history donor_type=company undated=estimate "$@" >"$WORK/map"; }
+map() { printf '%s\n' kind=history donor_type=company undated=estimate sales=solidarity \
+	wipe_date=success "$@" >"$WORK/map"; }
 import() { trac shop import --map "$WORK/map" "$WORK/list.csv" "$@" </dev/null; }
 outcome() { assert_json ".history.counts | $1" import --json; }
 # has SERIAL DATA STEPS: the state of its data, and the days of its wipes, exits and returns
@@ -111,7 +112,7 @@ map
 say "the date of a status is no loan, unless an answer says so"
 list '9TXJ900;Dell;15/01/2026;Oui;Prêté;20/02/2026;' \
 	'9TXJ001;Dell;15/01/2026;Oui;En stock;19/01/2026;'
-refused 65 exit_in_stock=ignore import
+refused 65 exit_in_stock=ANSWER import
 map exit_in_stock=ignore
 outcome '[.in_stock, .returns] == [1, 0]'
 has 9TXJ001 erased '01-15 data'
@@ -146,8 +147,8 @@ say "a date that replaces the word for a failure is a success"
 list '9TXM001;Dell;15/01/2026;Échec;En stock;;'
 import -q
 list '9TXM001;Dell;15/01/2026;19/05/2026;En stock;;'
-refused 65 failed:9TXM001:2026-01-15=mistake import
-map failed:9TXM001:2026-01-15=mistake
+refused 65 "failed:9TXM001:$(date +%F)=mistake" import
+map "failed:9TXM001:$(date +%F)=mistake"
 outcome '[.corrected, .erased_by_date] == [1, 1]'
 has 9TXM001 erased '05-19 data'
 
@@ -170,6 +171,7 @@ refused 65 failed:9TXN001:2026-11-06=real import
 
 say "the row after a loan may have a later arrival or none, a tick, and any exit"
 TITLES="N° de série;Marque;Date d'entrée;Effacé;Statut;Date de sortie;Date de retour;Remarques"
+map remarks=unrelated
 LOAN='Dell;15/01/2026;Oui;En stock;20/02/2026;20/03/2026;'
 list '9TXP001;Dell;20/03/2026;Oui;Donné;20/04/2026;;sans chargeur' "9TXP001;$LOAN" "9TXP002;$LOAN" \
 	'9TXP002;Dell;;;Prêté;20/04/2026;;' "9TXP003;$LOAN" '9TXP003;Dell;15/01/2026;;En stock;;;'

@@ -12,6 +12,8 @@ data_is() { assert_json ".devices[0].data == \"erased\" | . == $2" trac shop sho
 
 open_stored register 1.3.0
 start shop
+refused 65 =ANSWER import right
+printf '%s\n' wipe_date=success sales=solidarity remarks=unrelated >>"$WORK/map"
 for _ in 1 2; do assert_json '.recorded == 0' import right --json; done
 sed -i 's/;80;/;85;/; s/Paul Rivière/Paule Rivière/' "$WORK/right.csv"
 assert_json '[.history.corrections[].changes[].field] == ["price_cents", "person"]' \

@@ -135,7 +135,8 @@ def main():
     with open(WORK + '/register.map', 'w') as out:
         print(*(f'donor:{name}={kind}' for name, kind in DONORS.items()), sep='\n', file=out)
         print('siret:Mairie de Labège=21310395500018\nstatus:Parti à la benne=recycled', file=out)
-        print('undated=skip', file=out)
+        print('undated=skip', 'sales=solidarity', 'wipe_date=success', 'remarks=unrelated',
+              'public_column=none', 'refurbished_on_column=none', sep='\n', file=out)
     check(rows, '--map', out.name)
     changed = rows[:40]
     for _ in range(ROUNDS):

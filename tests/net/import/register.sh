@@ -29,15 +29,15 @@ list "$TITLES" \
 map
 refused 65 'status:Parti=ANSWER' import
 assert_json '[.questions[] | select(.state == "open").key] == ["status:Parti", "donor:Mairie de Labège",
-	"undated"]' eval 'import --json || true'
+	"undated", "sales"]' eval 'import --json || true'
 map 'donor:Mairie de Labège=ANSWER'
 refused 65 '"ANSWER" is not a valid answer' import
 map
-if talk '' 3 2 no; then fail "the answer no is ignored"; fi
+if talk '' 3 2 solidarity no; then fail "the answer no is ignored"; fi
 grep -q 'without a successful wipe  *1' "$WORK/out" || fail "no preview: $(cat "$WORK/out")"
 grep -q 'I06.*no date of refurbishment' "$WORK/out" || fail "no indicator is named"
 field_is shop own_size 0 || fail "events were signed before the confirmation"
-talk '' 3 2 yes || fail "$(cat "$WORK/out")"
+talk '' 3 2 solidarity yes || fail "$(cat "$WORK/out")"
 outcome '[.in_stock, .sold, .given, .lent, .undated_wipes, .new] == [1, 1, 1, 1, 1, 0]'
 erased 5CG8302BBB false
 erased 5CG8304DDD false
@@ -100,7 +100,7 @@ list 'Date de collecte;Marque;S/N;Date de livraison;Statut' \
 assert_json '.history == null and .recorded == 1' import --json
 
 say "exits under other titles do not become stock"
-map donor_type=company
+map donor_type=company wipe_date=success
 list "Date d'entrée;Marque;S/N;Statut actuel" '15/03/2024;HP;5CG8311KKK;Vendu'
 refused 65 undated=ANSWER import
 for title in Entrée 'Reçu le'; do
@@ -158,7 +158,8 @@ import -q
 assert_json '.figures[0].status == "unknown"' trac shop indicators I21k --json
 
 say "Snipe-IT"
-map kind=history donor:Acme=company 'status:Ready to Deploy (deployed)=lent'
+map kind=history donor:Acme=company 'status:Ready to Deploy (deployed)=lent' \
+	public_column=none refurbished_on_column=none
 list "Asset Tag,Model,Category,Manufacturer,Serial,Supplier,Checked Out,\
 Type,Status,Checkout Date,Created At" \
 	"00017,Latitude 5490,Laptops,Dell,7TST901,Acme,Sam Okoro,user,\
@@ -170,7 +171,7 @@ says Acme pdftotext "$WORK"/proof/*.pdf -
 ! grep "does not show the donor's name" "$WORK/said" || fail "the certificate shows the name"
 
 say "DeviceHub, with two disks of which one is wiped"
-map kind=history donor_type=company
+map kind=history donor_type=company 'Part 1 -> -'
 disk() { echo "DataStorage $1 Serial Number;Erasure DataStorage $1 Result;Erasure DataStorage $1 Date"; }
 list "Type;Device Type;Device Serial Number;Device Manufacturer;Registered in;\
 $(disk 1);$(disk 2);$(seq -s';' -f 'Part %g' 220)" \

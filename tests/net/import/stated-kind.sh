@@ -13,7 +13,7 @@ imports_as() {
 	node=shop$((++count))
 	trac $node init standalone --name $node --commune 31555 >/dev/null
 	start $node
-	printf '%s\n' "kind=$1" donor_type=company >"$WORK/map"
+	printf '%s\n' "kind=$1" donor_type=company wipe_date=success sales=solidarity >"$WORK/map"
 	printf '%s\n' "N° de série;Marque;Type;Date d'entrée;$2" \
 		"5CG1000AA1;HP;portable;13/03/2021;$3" >"$WORK/list.csv"
 	exits 0 trac $node import "$WORK/list.csv" --map "$WORK/map" --donor 21310555400017 </dev/null

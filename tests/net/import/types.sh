@@ -34,9 +34,8 @@ assert_json '.devices[0].data == "failed"' trac shop show 8TXW001 --json
 refused 65 failed:8TXW001:2026-11-16=real wiped '15/01/2026;OK'
 
 for name in own donor disks; do
-	say "$name: without an answer, a script is warned, and the recorded types stay"
-	assert_json '.recorded == 0 and any(.doubts[].text; test("device_type:Ordi portable="))' \
-		import $name --json
+	say "$name: without an answer, the list is refused, and the recorded types stay"
+	refused 65 'device_type:Ordi portable=' import $name
 	assert_json '.devices[0].type == "laptop"' trac shop show "${prefix[$name]}2" --json
 	say "$name: the answers correct them once, and are remembered"
 	cp "$WORK/$name.map" "$WORK/plain"
@@ -56,18 +55,20 @@ done
 assert_json '.figures[0].numerator == 3' trac shop indicators I03 --json
 
 say "an unread column of types is a question, and a dry run counts the corrections"
-refused 0 'Nature -> device_type' import nature
+refused 65 'Nature -> device_type' import nature
 map nature "${DONOR[@]}" 'Nature -> device_type' "${ANSWERS[@]}"
 says 'type will be corrected: 2' import nature --dry-run
 types_are 8TXG00 'null laptop desktop laptop'
 assert_json '[.recorded, .types_corrected] == [2, 2]' import nature --json
 types_are 8TXG00 'laptop other desktop laptop'
 
-say "a new device of the type other is no disk, and a computer without a model gets advice"
+say "a new device of the type other is no disk, and a computer without a model is a question"
 printf '%s\n' 'N° de série;Type' '8TXH001;Autre' '8TXH002;Périphérique' '8TXH00'{3,4}';PC' \
 	>"$WORK/other.csv"
 map other "${DONOR[@]}" device_type:Périphérique=other
-refused 0 'device_type:PC=TYPE' import other
+refused 65 device_type:PC= import other
+map other "${DONOR[@]}" device_type:Périphérique=other device_type:PC=unknown
+import other -q
 types_are 8TXH00 'other other null null'
 map other "${DONOR[@]}" device_type:PC=desktop
 import other -q
@@ -79,7 +80,7 @@ assert_json '.recorded == 0' import donor --json
 
 say "a model never overrules a filled cell, and a donor can be added meanwhile"
 list new 8TXD00 ';Lieu' ';Muret'
-map new "${DONOR[@]}"
+map new "${DONOR[@]}" device_type:{'Ordi portable',Périphérique}=unknown
 import new -q
 import new -q --donor 21310395500018
 types_are 8TXD00 'null null desktop laptop'
@@ -102,7 +103,7 @@ say "a second column of types is not dropped in silence"
 printf '%s\n' 'serial;maker;type;device_type' '8TXF00'{1,2}';HP;Informatique;laptop' \
 	'8TXF00'{3,4}';HP;Fixe;tablet' >"$WORK/two.csv"
 map two "${DONOR[@]}"
-refused 0 'device_type -> device_type' import two
+refused 65 'device_type -> device_type' import two
 map two "${DONOR[@]}" 'device_type -> device_type'
 import two -q
 types_are 8TXF00 'laptop laptop tablet tablet'

@@ -104,7 +104,7 @@ iconv -f UTF-8 -t WINDOWS-1252 >"$WORK/html.xls" <<-HTML
 HTML
 look html.xls '.rows == 3 and .refused == [] and [.columns[].values]
 	== [["HP", "HP"], ["5CG8TSTWC1", "5CG8TSTWC2"], ["ProBook 450", "ProBook 440"]]
-	and any(.doubts[].text; test("struck through.*: 1, the first in row 4"))'
+	and any(.questions[]; .key == "partly_struck" and .state == "open" and .count == 1)'
 
 say "the XML of Excel 2003, with two sheets, a skipped cell, a comment and a date"
 cat >"$WORK/xml.xls" <<-XML

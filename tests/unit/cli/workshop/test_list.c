@@ -171,7 +171,7 @@ static void test_letters(void **state)
 	static const char utf16[] = "\xff\xfe" "s\0e\0r\0i\0a\0l\0\t\0m\0o\0d\0e\0l\0\n\0"
 				    "A\0001\0\t\0\xe9\0\n";
 	struct opened *o = OPEN("serial;model\nA1;\xe9\x80\n");
-	assert_string_equal(o->list.source.letters, "WINDOWS-1252");
+	assert_string_equal(o->list.source.encoding, "WINDOWS-1252");
 	row(o, 2, "model", "é€");
 	ends(o);
 	o = open_bytes(utf16, sizeof utf16);      /* the last byte is a NUL */
@@ -181,20 +181,12 @@ static void test_letters(void **state)
 	o = OPEN("\r\r\nNode,IdentifyingNumber,Vendor\r\r\nPC-1,AB1234,HP\r\r\n");
 	row(o, 3, "serial", "AB1234");
 	ends(o);
-	/* "CSV (MS-DOS)" and "CSV (Macintosh)" */
-	o = OPEN("N\xf8 de s\x82rie;Mod\x8ale\r\nA1;r\x82par\x82\r\n");
-	row(o, 2, "model", "réparé");
-	ends(o);
 	o = OPEN("serial;model\rA1;\"840\"\r");
 	row(o, 2, "model", "840");
 	ends(o);
-	o = OPEN("N\xa1 de s\x8erie;Mod\x8fle\rA1;r\x8epar\x8e\rA2;x\r");
-	row(o, 2, "model", "réparé");
-	row(o, 3, "serial", "A2");
-	ends(o);
 	o = OPEN("serial;model\nA1;\xc3\xa9\nA2;\xe9\n");
 	assert_int_equal(o->rc, -1);
-	assert_non_null(strstr(o->fault.text, "line 3: the file mixes"));
+	assert_non_null(strstr(o->fault.text, "not wholly in the character encoding"));
 	done(o);
 }
 

@@ -267,7 +267,7 @@ static void test_letters(void **state)
 	static const char *const rows[] = {
 		PHONE("UTF-8", "\xc3\x89t\xc3\xa9 \xe2\x82\xac"),
 		PHONE("windows-1252", "\xc9t\xe9 \x80"),
-		PHONE("utf-8", "\xc9t\xe9 \x80"), PHONE("ISO-8859-1", "\xc3\x89t\xe9 \x80"),
+		PHONE("utf-8", "\xc9t\xe9 \x80"), PHONE("ISO-8859-15", "\xc9t\xe9 \xa4"),
 	};
 	(void)state;
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -275,7 +275,7 @@ static void test_letters(void **state)
 		assert_string_equal(found.device.model, "\u00c9t\u00e9 \u20ac");
 		report_clear(&found);
 	}
-	refused(REPORT_GLPI_XML, PHONE("windows-1251", "\xc9t\xe9"), "encoding windows-1251");
+	refused(REPORT_GLPI_XML, PHONE("no-such-name", "\xc9t\xe9"), "invalid XML");
 }
 
 int main(void)

@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# Law: with true answers, a random history gives its true indicators and alarms in every layout, or
+# the import fails with a cause. A list that 1.6.0 has imported records nothing twice.
+# usage: truth.sh [SEED [LISTS]]
+# area: import
+# cost: heavy
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+need_released
+export SEED=${1:-1} WORK
+
+truth() { tests/net/import/truth.py "$BIN/trac" "$@"; }
+
+for name in shop upgraded; do
+	BIN=$RELEASED trac $name init standalone --name $name --commune 31555 >/dev/null
+done
+start shop
+truth shop new "${2:-48}"
+
+say "lists of 1.6.0"
+BIN=$RELEASED start upgraded
+BIN=$RELEASED truth upgraded first 12
+stop upgraded
+start upgraded
+truth upgraded again 12
+check_all
