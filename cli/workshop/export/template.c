@@ -58,7 +58,6 @@ static int take_titles(struct template *t, FILE *in, struct csv *c, struct fault
 	if (!fgets(line, sizeof line, in))
 		return fault_set(f, FAULT_INPUT, "the file is empty");
 	t->separator = find_separator(line);
-	t->is_french = t->separator == ';' && text_mark_size(line, strlen(line));
 	if (csv_open(c, in, t->separator, f) < 0 || csv_next(c, f) < 0)
 		return -1;
 	for (; t->columns < c->cells; t->columns++) {
@@ -71,7 +70,7 @@ static int take_titles(struct template *t, FILE *in, struct csv *c, struct fault
 	rewind(in);
 	for (long i = 0; i < size; i++)
 		write_u8(&t->titles, (uint8_t)getc(in));
-	t->line_end = size > 1 && t->titles.data[size - 2] == '\r' ? "\r\n" : "\n";
+	t->line_end = size > 1 && t->titles.data[t->titles.used - 2] == '\r' ? "\r\n" : "\n";
 	return csv_again(c, t->separator, f) < 0 || csv_next(c, f) < 0 ? -1 : 0;
 }
 
@@ -148,6 +147,17 @@ static int begin_book(struct template *t, struct fault *f)
 	return 0;
 }
 
+/* Excel saves a byte order mark, which the decoded text no longer has. */
+static bool has_mark(const char *path)
+{
+	char head[sizeof BYTE_ORDER_MARK];
+	FILE *in = fopen(path, "re");
+	const size_t size = in ? fread(head, 1, sizeof head, in) : 0;
+	if (in)
+		fclose(in);
+	return text_mark_size(head, size) > 0;
+}
+
 int template_open(struct template *t, const char *home, const char *name, bool workbook,
 		  FILE *out, struct fault *f)
 {
@@ -162,12 +172,16 @@ int template_open(struct template *t, const char *home, const char *name, bool w
 		buffer_init(&t->cell[i], VALUE_BYTES_MAX);
 	if (find_file(home, name, path, f) < 0)
 		return -1;
+	const bool is_marked = has_mark(path);
+	if (is_marked)
+		write_format(&t->titles, BYTE_ORDER_MARK);
 	int rc = source_open(&s, path, NULL, f);
 	if (rc == 0 && !s.in)
 		rc = source_sheet(&s, 0, f);
 	if (rc == 0)
 		rc = take_titles(t, s.in, &c, f) < 0 || take_paths(t, &c, f) < 0
 		     || take_words(t, &c, f) < 0 ? -1 : 0;
+	t->is_french = t->separator == ';' && is_marked;
 	if (rc < 0)
 		fault_prefix(f, "%s", path);
 	csv_close(&c);

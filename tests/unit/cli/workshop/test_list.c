@@ -186,7 +186,7 @@ static void test_letters(void **state)
 	ends(o);
 	o = OPEN("serial;model\nA1;\xc3\xa9\nA2;\xe9\n");
 	assert_int_equal(o->rc, -1);
-	assert_non_null(strstr(o->fault.text, "not wholly in the character encoding"));
+	assert_non_null(strstr(o->fault.text, "is not in the character encoding"));
 	done(o);
 }
 
