@@ -81,7 +81,7 @@ exits 0 talk 1 '' serial yes
 is_here 8TXE013
 
 say "each sheet keeps its own column of recipients, and all sheets are chosen once"
-map kind=history donor_type=company
+map kind=history donor_type=company {device_type,refurbished_on,public}_column=none
 TITLES="N° de série;Marque;Date d'entrée;Date de sortie"
 SHEETS=("Donnés|$TITLES;Foyer|8TXG001;HP;15/01/2026;20/02/2026;Lilas"
 	"Prêtés|$TITLES;Emprunteur|8TXG002;HP;15/01/2026;20/02/2026;Iris"

@@ -25,6 +25,7 @@ give pont 4
 stop closed
 unset 'CLOCK[closed]'
 start closed
+trac closed indicators send --yes --quiet
 wait_for 60 "the authority counts one household" counts authority 1 at_least
 retire closed
 stop closed
@@ -50,8 +51,10 @@ wait_for 60 "metz refuses the thief" is_refused_by metz
 say "the stolen copy gets no new report"
 each stop lac pont
 CLOCK=()
-start pont
-start lac
+for name in pont lac; do
+	start $name
+	trac $name indicators send --yes --quiet
+done
 for server in authority lille metz; do wait_for 60 "$server counts all" counts $server 7 exact; done
 ! knows_all thief lac pont || fail "the thief has received the reports"
 counts thief 1 at_least || fail "the thief reads: $(trac thief indicators I03 --json)"

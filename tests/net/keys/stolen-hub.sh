@@ -26,8 +26,7 @@ exits 0 trac hub-2 join "$(jq -r .invitation "$WORK/out")" --address "$address" 
 start hub-2
 wait_for 60 "lac reaches the new hub" is_connected lac hub-2
 give lac 4
-stop lac
-start lac
+report_households hub-2 lac
 for server in authority hub-2; do wait_for 60 "$server counts all" counts $server 6 exact; done
 counts thief 2 exact || fail "the thief reads: $(trac thief indicators I03 --json)"
 for name in authority lac; do wait_for 60 "$name has no alert" has_no_alert $name; done

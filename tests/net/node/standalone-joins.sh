@@ -89,12 +89,13 @@ trac lac backup -q "$WORK/usb"
 
 refused 77 'never overwritten' trac lac init standalone --name lac --commune 31555
 
-# on the next 3rd, the hub gets the household that the workshop served alone
+# a month later, the workshop can send the household that it served alone
 if late_clock; then
 	for node in authority lille lac; do stop $node; done
 	for node in authority lille lac; do
 		LATE_S=$((32 * 86400)) start $node env "LD_PRELOAD=$LATE"
 	done
+	exits 0 trac lac indicators send --yes
 	wait_for 30 "the hub counts the household" indicator_is lille I03 1
 fi
 check_all

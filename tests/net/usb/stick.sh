@@ -105,7 +105,10 @@ say "what another network left is left out"
 trac other init authority --network other.example --name other --title Other >/dev/null
 start other unshare -rn
 sync_of other given >/dev/null
-[ "$(sync_of beta unread)" = 1 ] || fail "nothing is said of the other network"
+[ "$(sync_of beta unread)" = 0 ] || fail "a sheet for other nodes is taken for a fault"
+rm "$STICK"/tracd/*
+sync_of other given >/dev/null
+[ "$(sync_of beta unread)" = 1 ] || fail "nothing is said of a drive that has nothing for this node"
 stop other
 rm "$STICK"/tracd/*
 head -c 3000 /dev/urandom >"$STICK/tracd/0123456789abcdef.trac"

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <cmocka.h>
 
+#include "store/counters/internal.h"
 #include "tests/short.h"
 #include "tests/unit/events_help.h"
 #include "tests/unit/store_help.h"
@@ -132,8 +133,16 @@ static unsigned arrange(const struct world *w, enum arrival arrival, unsigned *i
 	return count;
 }
 
-/* All rows of the counters. */
-static struct buffer counters(struct store *s)
+/* Such a cell counts the entries that follow a hand-over in its log, so it depends on that log. */
+static bool counts_changes(struct span key, struct span value)
+{
+	struct contribution cell;
+	return cell_read(key, value, &cell) && cell.counter == COUNT_COVERAGE
+	       && cell.detail == COVERAGE_CHANGED;
+}
+
+/* The rows of the counters. */
+static struct buffer counters(struct store *s, bool has_same_logs)
 {
 	struct txn *t = must_begin(s, false);
 	struct span key, value;
@@ -143,6 +152,8 @@ static struct buffer counters(struct store *s)
 	buffer_init(&b, 1 << 24);
 	walk_begin(&walk, t, TABLE_COUNTERS, (struct span){ NULL, 0 });
 	while (walk_next(&walk, &key, &value)) {
+		if (!has_same_logs && counts_changes(key, value))
+			continue;
 		write_span(&b, key);
 		write_span(&b, value);
 	}
@@ -152,9 +163,10 @@ static struct buffer counters(struct store *s)
 	return b;
 }
 
-static void must_equal(struct store *a, struct store *b, const char *what, unsigned seed)
+static void must_equal(struct store *a, struct store *b, bool has_same_logs, const char *what,
+		       unsigned seed)
 {
-	struct buffer left = counters(a), right = counters(b);
+	struct buffer left = counters(a, has_same_logs), right = counters(b, has_same_logs);
 
 	assert_true(left.used > 0);
 	if (left.used != right.used || memcmp(left.data, right.data, left.used) != 0)
@@ -188,10 +200,10 @@ static void arrive(const char *what, enum arrival arrival)
 				fold_beside(&second);
 		}
 		fold(&second, true);
-		must_equal(first.store, second.store, what, seed);
+		must_equal(first.store, second.store, arrival == ARRIVE_DELAYED, what, seed);
 		assert_int_equal(figures_discard(second.store, &f), 0);
 		fold(&second, true);
-		must_equal(first.store, second.store, "folded anew", seed);
+		must_equal(first.store, second.store, arrival == ARRIVE_DELAYED, "folded anew", seed);
 		world_end(&w);
 		copy_close(&first);
 		copy_close(&second);
