@@ -21,7 +21,6 @@ struct explained {
 	unsigned count, room;
 	struct listed *row;            /* owned; newest first */
 	uint64_t found, sum;           /* all rows, and the sum of their values */
-	bool moved;                    /* events were counted while the list was made */
 };
 
 /* Adds the devices, at most e->most of them; e->figure stays as it is. explained_clear() is due

@@ -6,6 +6,7 @@
 #include "cli/commands/summary.h"
 #include "cli/core/client/client.h"
 #include "cli/core/indicators/indicators.h"
+#include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/said.h"
 #include "cli/core/output/text.h"
@@ -22,8 +23,8 @@
  * the largest region, 200 bytes each. */
 #define SHOWN_ROWS 100
 #define LISTED_ROWS_MAX 100000
-/* How often a list is made again because events were counted meanwhile. */
-#define TRIES_MAX 3
+/* The longest recent period that is tried before the whole history, in months. */
+#define RECENT_MONTHS_MAX 32
 
 /* --- the list --- */
 
@@ -47,7 +48,7 @@ void explained_clear(struct explained *e)
 {
 	explained_cut(e, 0);
 	free(e->row);
-	*e = (struct explained){ .most = e->most, .member = e->member };
+	*e = (struct explained){ .most = e->most, .member = e->member, .figure = e->figure };
 }
 
 /* Copies the texts into one block. */
@@ -116,36 +117,56 @@ int explained_list(struct context *c, Trac__IndicatorRequest *asked, struct expl
 	return rc;
 }
 
-/* Whether the list is of what the figure says. Medians are no sums. */
-static bool is_complete(const struct explained *e)
+/* Returns what the indicator counts beyond its list. Medians are no sums. */
+static uint64_t count_unlisted(const struct explained *e)
 {
-	return e->figure.unit == UNIT_DAYS || e->sum == e->figure.numerator;
+	return e->figure.unit == UNIT_DAYS || e->sum > e->figure.numerator
+		       ? 0
+		       : e->figure.numerator - e->sum;
 }
 
-/* Asks for the figure and for its devices, again when they disagree: events came in between. */
+/* Lists ever longer periods that end today. Returns 1 if one of them fills the list. */
+static int list_newest(struct context *c, const Trac__IndicatorRequest *asked, struct explained *e,
+		       struct fault *f)
+{
+	Trac__IndicatorRequest q = *asked;
+	struct civil today;
+	char from[32];
+	civil_from_ms(clock_now_ms(), 0, &today);
+	q.from = from;
+	for (int months = 2; months <= RECENT_MONTHS_MAX; months *= 4) {
+		const int first = today.year * 12 + today.month - months;
+		snprintf(from, sizeof from, "%04d-%02d", first / 12, first % 12 + 1);
+		if (asked->to || (asked->from && strcmp(asked->from, from) >= 0))
+			return 0;
+		if (explained_list(c, &q, e, f) < 0)
+			return -1;
+		if (e->found > e->most && e->found == e->sum) {
+			e->found = e->sum = e->figure.numerator;
+			return 1;
+		}
+		explained_clear(e);
+	}
+	return 0;
+}
+
 static int explain_ask(struct context *c, Trac__IndicatorRequest *asked, struct explained *e,
 		       struct fault *f)
 {
 	Trac__Request request = TRAC__REQUEST__INIT;
 	request.body_case = TRAC__REQUEST__BODY_INDICATORS;
 	request.indicators = asked;
-	for (unsigned i = 0; i < TRIES_MAX; i++) {
-		explained_clear(e);
-		if (explained_list(c, asked, e, f) < 0)
-			return -1;
-		Trac__Reply *r = client_ask_once(c->home, &request,
-						 TRAC__REPLY__BODY_INDICATORS, f);
-		if (!r)
-			return -1;
-		if (r->indicators->n_figure == 1)
-			e->figure = shown_row(r->indicators, 0);
-		e->figure.group = NULL;
-		unpack_free(r);
-		if (is_complete(e))
-			return 0;
-	}
-	e->moved = true;
-	return 0;
+	Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_INDICATORS, f);
+	if (!r)
+		return -1;
+	if (r->indicators->n_figure == 1)
+		e->figure = shown_row(r->indicators, 0);
+	e->figure.group = NULL;
+	unpack_free(r);
+	/* Programs are told exactly how many rows there are. */
+	const bool is_cut = !c->json && e->figure.unit == UNIT_COUNT && e->figure.numerator > e->most;
+	const int is_full = is_cut ? list_newest(c, asked, e, f) : 0;
+	return is_full ? (is_full < 0 ? -1 : 0) : explained_list(c, asked, e, f);
 }
 
 /* --- output --- */
@@ -224,10 +245,14 @@ static void print_end(struct context *c, const struct explained *e)
 		fprintf(c->out, _("\nShowing the newest %s of %s. Use --limit to list more.\n"),
 			number_text(e->count, c->french, n[0]),
 			number_text(e->found, c->french, n[1]));
-	if (e->moved)
-		fprintf(c->out, "\n%s\n", _("New events arrived while this list was being made, so "
-					    "it may not match the indicator's value. Run the "
-					    "command again."));
+	if (count_unlisted(e)) {
+		const struct shown rest = row_value(e, &(struct listed){ .value = count_unlisted(e) });
+		fputc('\n', c->out);
+		wrap_format(c->out,
+			    _("Counted but not listed: %s. A household stays in the count when its "
+			      "details are deleted.\n"),
+			    shown_value(&rest, c->french, n[0]));
+	}
 	if (e->count > 0) {
 		char where[200];
 		snprintf(where, sizeof where, _("To see the history of a device: %s"),
@@ -271,7 +296,7 @@ static int print_json(struct context *c, const struct explained *e, struct rows 
 		"label", json_text(s->label), "unit", unit_name(s->unit),
 		"value", json_text(shown_plain(s, value)), "numerator", (json_int_t)(s->numerator - s->withdrawn),
 		"denominator", s->divided ? json_integer((json_int_t)s->denominator) : json_null(),
-		"found", (json_int_t)e->found, "complete", !e->moved && e->found == e->count,
+		"found", (json_int_t)e->found, "complete", !count_unlisted(e) && e->found == e->count,
 		"member", json_text(e->member), "counted", rows_json(r)), f);
 }
 
@@ -295,7 +320,7 @@ static int explained_print(struct context *c, const struct arguments *a,
 	fputs(csv || !e->count ? "" : "\n", c->out);
 	if (rows_print(&r, c->out, f) < 0)
 		return -1;
-	if (!csv && e->count)
+	if (!csv && (e->count || count_unlisted(e)))
 		print_end(c, e);
 	else if (e->found > e->count)
 		fprintf(c->err, _("Showing the newest %u of %llu. Use --limit to list more.\n"),

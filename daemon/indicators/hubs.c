@@ -44,7 +44,8 @@ void indicators_discard_partial(const struct indicators *self, struct buffer *re
 	struct fault ignored;
 	Trac__Reply *r = unpack(&trac__reply__descriptor, (struct span){ reply->data, reply->used },
 				UNPACK_STRICT, &ignored);
-	if (!r || !r->refusal || r->refusal->code != FAULT_INPUT)
+	if (!r || !r->refusal
+	    || (r->refusal->code != FAULT_INPUT && r->refusal->code != FAULT_BUSY))
 		indicators_refuse_without_logs(self, reply);
 	unpack_free(r);
 }
@@ -135,6 +136,6 @@ void indicators_ask_hubs(struct indicators *self, struct call *c)
 {
 	static const struct hub_merger merger = { .hubs = HUBS_ASKED, .merge = choose_best };
 	const Trac__IndicatorRequest *q = c->request->indicators;
-	if (q->recompute || q->agreement || !query_ask_hubs(self->queries, c, &merger, self))
+	if (q->agreement || !query_ask_hubs(self->queries, c, &merger, self))
 		indicators_discard_partial(self, &c->reply);
 }

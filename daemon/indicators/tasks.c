@@ -295,10 +295,20 @@ void indicators_start_evaluation(struct indicators *self, struct call *c)
 		queue_evaluation(self, c);
 		return;
 	}
+	const Trac__IndicatorRequest *q = c->request->indicators;
+	if (q->recompute && !has_all_logs && !asked_is_own(self, q)) {
+		struct fault f;
+		fault_set(&f, FAULT_USAGE,
+			  "this node does not store all logs, so it can recompute only its own "
+			  "indicators. Add --member %s, or run the command on a hub",
+			  self->settings->member);
+		reply_refusal(&f, &c->reply);
+		return;
+	}
 	evaluate_in_loop(self, c);
 	if (has_all_logs)
 		query_append_contact(self->queries, &c->reply);
-	else if (!asked_is_own(self, c->request->indicators))
+	else if (!asked_is_own(self, q))
 		indicators_ask_hubs(self, c);
 }
 
