@@ -43,6 +43,7 @@ NETWORK_COST = {
     'sheet.cpu_us': (COMPARED['sheet.p50_us'], '1.3'),
     'batch.cpu_us': ('An API request with 1,000 short records', '1.3'),
     'logs.cpu_us': (COMPARED['logs.p50_us'], '1.5'),
+    'labels.cpu_us': ('1,000 labels', '1.5'),
     'sale.cpu_us': (COMPARED['sale.p50_us'], '1.2'),
 }
 FURTHER = {

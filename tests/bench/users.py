@@ -119,6 +119,15 @@ class Workshop:
         body = json_lines(short_records()).encode()
         return [lambda: workshop.expect('"recorded":%d' % RECORDS, self.api.get('/events', body))]
 
+    def labels(self):
+        path = self.scratch / str(next(NUMBERS))
+        serials = new_serials(RECORDS)
+        path.write_text('\n'.join(serials))
+        arrivals = ({'kind': 'received', 'serial': serial, **ARRIVAL} for serial in serials)
+        self.trac(['record', '-'], 'recorded', json_lines(arrivals))()
+        return [self.trac(['label', '--devices', path, '--sheet', '24', '-o', f'{path}.pdf'],
+                          '.pdf')]
+
     def logs(self):
         directory = self.scratch / str(next(NUMBERS))
         directory.mkdir()
@@ -190,7 +199,7 @@ def main(programs, directory, rounds, psql, address):
             for name, home in [('tracd', 'member'), ('standalone', 'standalone')]]
         systems.append(('pg', Postgres(psql, address, itertools.cycle(serials))))
         for number in range(1, int(rounds) + 1):
-            for work in 'show', 'command', 'sale', 'stream', 'sheet', 'batch', 'logs':
+            for work in 'show', 'command', 'sale', 'stream', 'sheet', 'batch', 'logs', 'labels':
                 for name, system in systems:
                     for key, value in measure(system, work).items():
                         print(number, '%s.%s.%s' % (name, work, key), round(value), flush=True)

@@ -154,6 +154,7 @@ def fill(programs, directory, size):
         create_network(authority, workshop)
         data.write_bench_files(size, workshop.home / 'bench', 'alpha')
         record_histories(authority, workshop, size)
+        data.write_stored_files(size, workshop.home / 'attachments')
         for name in 'alpha', 'alpha.fence':
             shutil.rmtree(directory / name, ignore_errors=True)
             shutil.move(Path(scratch, name), directory)

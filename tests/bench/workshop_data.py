@@ -113,6 +113,14 @@ def write_events(size, out):
         out.write(''.join(json.dumps(event) + '\n' for event in events))
 
 
+def write_stored_files(size, directory):
+    """Writes one file for each device, as imports of wipe logs leave them."""
+    directory.mkdir(mode=0o700, exist_ok=True)
+    for i in range(size):
+        text = ('the wipe log of %s\n' % serial(i)).encode()
+        (directory / hashlib.sha256(text).hexdigest()).write_bytes(text)
+
+
 def write_bench_files(size, directory, member):
     """Writes notes, donors' names and three actions a device, as files of an older version.
 
