@@ -32,13 +32,19 @@ static bool has_shared_code(struct queries *self, struct txn *t, const char *tex
 	return false;
 }
 
-static void add_once(struct names_found *found, const char *text)
+static bool has_value(const struct names_found *found, const char *text)
 {
 	for (unsigned i = 0; i < found->count; i++) {
 		if (!strcmp(found->value[i], text))
-			return;
+			return true;
 	}
-	snprintf(found->value[found->count++], TEXT_MAX + 1, "%s", text);
+	return false;
+}
+
+static void add_once(struct names_found *found, const char *text)
+{
+	if (!has_value(found, text))
+		snprintf(found->value[found->count++], TEXT_MAX + 1, "%s", text);
 }
 
 struct typed_search {
@@ -98,9 +104,41 @@ static void add_typed(struct queries *self, struct txn *t, const struct names_qu
 		     add_if_match, &s, &ignored);
 }
 
-static void search_locally(struct queries *self, const Trac__SearchRequest *q, struct buffer *b)
+static int find(struct queries *self, struct txn *t, const struct names_query *q,
+		struct names_found *found, struct fault *f)
+{
+	if (index_search(ledger_index(self->ledger), t, q, found, f))
+		return -1;
+	add_typed(self, t, q, found);
+	return 0;
+}
+
+/* Adds the values that look like any text of the list. */
+static int find_each(struct queries *self, struct txn *t, const Trac__SearchRequest *q,
+		     struct names_found *all, struct fault *f)
 {
 	static struct names_found found;
+	all->count = 0;
+	all->more = false;
+	if (q->n_each > SEARCH_VALUES_MAX)
+		return fault_set(f, FAULT_LIMIT, "a search may have at most %d texts",
+				 SEARCH_VALUES_MAX);
+	for (size_t i = 0; i < q->n_each && !all->more; i++) {
+		const struct names_query one = { .text = q->each[i],
+						 .after = "",
+						 .look_alikes = true };
+		if (find(self, t, &one, &found, f) < 0)
+			return -1;
+		for (unsigned k = 0; k < found.count && all->count < SEARCH_VALUES_MAX; k++)
+			add_once(all, found.value[k]);
+		all->more = all->count == SEARCH_VALUES_MAX;
+	}
+	return 0;
+}
+
+static void search_locally(struct queries *self, const Trac__SearchRequest *q,
+			   struct names_found *found, struct buffer *b)
+{
 	char *value[SEARCH_VALUES_MAX];
 	Trac__SearchReply s = TRAC__SEARCH_REPLY__INIT;
 	const struct names_query query = {
@@ -111,17 +149,18 @@ static void search_locally(struct queries *self, const Trac__SearchRequest *q, s
 	};
 	struct fault f;
 	struct txn *t = txn_begin(self->store, false, &f);
-	if (!t || index_search(ledger_index(self->ledger), t, &query, &found, &f)) {
+	if (!t
+	    || (q->n_each ? find_each(self, t, q, found, &f) : find(self, t, &query, found, &f))) {
+		found->count = 0;
 		reply_refusal(&f, b);
 	} else {
-		add_typed(self, t, &query, &found);
-		for (unsigned i = 0; i < found.count; i++)
-			value[i] = found.value[i];
-		s.n_value = found.count;
+		for (unsigned i = 0; i < found->count; i++)
+			value[i] = found->value[i];
+		s.n_value = found->count;
 		s.value = value;
 		s.has_more = true;
-		s.more = found.more;
-		s.looked = query.inside && found.more ? found.looked : NULL;
+		s.more = found->more;
+		s.looked = query.inside && found->more ? found->looked : NULL;
 		reply_body(TRAC__REPLY__BODY_SEARCH, &s, b);
 	}
 	txn_abort(t);
@@ -201,6 +240,21 @@ static void merge_searches(void *ctx, const struct hub_replies *all, struct buff
 	query_write_merged(&valid, 1, &reply, out);
 }
 
+/* Leaves in the list only what a hub may read and this node does not know. Returns true if the
+ * request then has something to ask. */
+static bool narrow_for_hubs(Trac__SearchRequest *q, const struct names_found *found)
+{
+	size_t kept = 0;
+	if (!q->n_each)
+		return q->text && query_may_send_text(q->text);
+	for (size_t i = 0; i < q->n_each; i++) {
+		if (query_may_send_text(q->each[i]) && !has_value(found, q->each[i]))
+			q->each[kept++] = q->each[i];
+	}
+	q->n_each = kept;
+	return kept && !q->text;
+}
+
 void query_start_search(struct queries *self, struct call *c)
 {
 	static const struct hub_merger merger = {
@@ -208,14 +262,15 @@ void query_start_search(struct queries *self, struct call *c)
 		.is_urgent = true,
 		.merge = merge_searches,
 	};
-	const Trac__SearchRequest *q = c->request->search;
-	search_locally(self, q, &c->reply);
+	static struct names_found found;
+	Trac__SearchRequest *q = c->request->search;
+	search_locally(self, q, &found, &c->reply);
 	if (c->asker)
 		return;
 	if (!self->own->keeps_own_scope)
 		query_append_contact(self, &c->reply);
 	else if (!query_has_server(self))
 		contact_append(self, (struct contact){ .is_short = true }, &c->reply);
-	else if (!q->inside && !q->here && q->text && query_may_send_text(q->text))
+	else if (!q->inside && !q->here && narrow_for_hubs(q, &found))
 		query_ask_hubs(self, c, &merger, NULL);
 }

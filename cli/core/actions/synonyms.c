@@ -16,7 +16,9 @@ bool synonym_next(const char **list, char out[FIELD_NAME_SIZE])
 	const size_t size = strcspn(*list, ",");
 	if (!**list)
 		return false;
-	snprintf(out, FIELD_NAME_SIZE, "%.*s", (int)size, *list);
+	const size_t kept = size < FIELD_NAME_SIZE ? size : FIELD_NAME_SIZE - 1;
+	memcpy(out, *list, kept);
+	out[kept] = '\0';
 	*list += size + ((*list)[size] == ',');
 	return true;
 }

@@ -79,11 +79,6 @@ void client_close(struct client *c); /* may be called on a closed client */
  * by tracd is a reply, too: see reply_refused().
  */
 Trac__Reply *client_ask(struct client *c, const Trac__Request *request, struct fault *f);
-/* Sends all requests, of at most CONTROL_BYTES_MAX together, before it waits for the first reply.
- * take() receives the replies in order. It fails like client_ask(). */
-typedef void client_take(void *ctx, unsigned at, const Trac__Reply *r);
-int client_ask_all(struct client *c, const Trac__Request *request, unsigned count,
-		   client_take *take, void *ctx, struct fault *f);
 /* Returns true and sets f if the reply is a refusal or not of the wanted kind. */
 bool reply_refused(const Trac__Reply *r, Trac__Reply__BodyCase wanted, struct fault *f);
 

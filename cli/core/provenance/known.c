@@ -1,7 +1,6 @@
 /* Asks tracd what is known, and finds it in the answer. */
 #include "cli/core/provenance/provenance.h"
 
-#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -257,20 +256,53 @@ void device_alike(struct client *c, const char *typed, char out[TEXT_MAX + 1])
 	unpack_free(r);
 }
 
-static void keep_found(void *ctx, unsigned at, const Trac__Reply *r)
+/* A reply has at most 100 values, and most texts find one or none. */
+#define TEXTS_MAX 80
+
+static void match_found(const Trac__SearchReply *r, struct alike_asked *of, unsigned count)
 {
-	read_found(r, (struct alike_asked *)ctx + at);
+	char found[TEXT_MAX + 1], asked[TEXT_MAX + 1];
+	for (struct alike_asked *one = of; r->n_value && one < of + count; one++) {
+		ident_confusable(one->value, asked);
+		for (size_t i = 0; i < r->n_value && !one->is_known; i++) {
+			if (strlen(r->value[i]) != strlen(asked))
+				continue;
+			ident_confusable(r->value[i], found);
+			one->is_known = !strcmp(r->value[i], one->value);
+			one->has_others = !one->is_known && (one->has_others || !strcmp(found, asked));
+		}
+	}
 }
 
 int devices_alike(struct client *c, struct alike_asked *of, unsigned count, bool is_local,
 		  struct fault *f)
 {
-	Trac__SearchRequest search[ALIKE_ASKED_MAX];
-	Trac__Request request[ALIKE_ASKED_MAX];
-	assert(count <= ALIKE_ASKED_MAX);
-	for (unsigned k = 0; k < count; k++) {
-		ask_for(of[k].value, true, &search[k], &request[k]);
-		search[k].has_here = search[k].here = is_local;
+	char *text[TEXTS_MAX];
+	Trac__SearchRequest search;
+	Trac__Request request;
+	ask_for(NULL, true, &search, &request);
+	search.has_here = search.here = is_local;
+	search.each = text;
+	for (unsigned first = 0, most = TEXTS_MAX; first < count;) {
+		const unsigned size = count - first < most ? count - first : most;
+		search.n_each = 0;
+		for (struct alike_asked *one = of + first; one < of + first + size; one++) {
+			one->is_known = one->has_others = false;
+			if (*one->value)
+				text[search.n_each++] = one->value;
+		}
+		Trac__Reply *r = search.n_each ? client_ask(c, &request, f) : NULL;
+		if (search.n_each && !r)
+			return -1;
+		const Trac__SearchReply *found = r && !r->refusal ? r->search : NULL;
+		if (found && found->more && size > 1) {
+			most = size / 2;
+		} else {
+			if (found)
+				match_found(found, of + first, size);
+			first += size;
+		}
+		unpack_free(r);
 	}
-	return client_ask_all(c, request, count, keep_found, of, f);
+	return 0;
 }

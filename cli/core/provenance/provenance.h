@@ -265,7 +265,7 @@ struct alike_asked {
 	bool is_known;
 	bool has_others; /* It is unknown, but looks like a known identifier. */
 };
-/* Each value is a question of its own, so a long list should be local: hubs ration their time. */
+/* Asks about many values with few questions. An empty value is skipped. */
 int devices_alike(struct client *c, struct alike_asked *of, unsigned count, bool is_local,
 		  struct fault *f);
 

@@ -21,7 +21,9 @@ static const char *code_person(void *batch, const char *name, struct fault *f)
 		return name;
 	if (is_known < 0 || (!is_known && batch_check_space(b, f) < 0))
 		return NULL;
+	struct private_db *db = is_known ? NULL : batch_begin_unflushed(b);
 	const char *code = people_code(&b->people, name, f);
+	batch_end_unflushed(db);
 	return code && !is_known && fields_add(&b->queue->new_names, "", code, f) < 0 ? NULL : code;
 }
 

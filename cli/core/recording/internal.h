@@ -35,6 +35,7 @@ struct batch_queue {
 	unsigned identified;               /* This many waiting events have their final ids. */
 	struct fault refusal;              /* It ends the batch unless it is FAULT_NONE. */
 	unsigned refused_at;               /* the first event that this refusal holds back */
+	bool has_unflushed;                /* see batch_begin_unflushed() */
 	struct fields new_names;           /* the codes that the waiting events have created */
 
 	struct event_set events; /* In a dry run, it keeps all events that were sent. */

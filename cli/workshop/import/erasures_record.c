@@ -204,11 +204,11 @@ static int attach_proofs(struct import *i, struct import_file *log, const struct
 static int replace_provisional(struct import *i, struct import_file *file, const struct fields *l,
 			       const struct wipe_ids *ids, struct fault *f)
 {
-	const uint64_t before = i->batch.result.recorded;
+	const uint64_t before = import_count_new(i);
 	if (import_add(i, l, ids->id[WIPE_FINAL], f) < 0
 	    || evidence_retract_failure(i, ids, ids->id[WIPE_FINAL], f) < 0)
 		return -1;
-	import_told(file, i->batch.result.recorded > before);
+	import_told(file, import_count_new(i) > before);
 	return 0;
 }
 
@@ -380,4 +380,39 @@ int erasures_record(struct import *i, struct import_file *file, struct fault *f)
 	if (file->state == FILE_UNREAD)
 		file->state = FILE_PASSED;
 	return 0;
+}
+
+/* A file may have both a machine or its disks, which are recorded by now, and wipes. */
+static bool is_due(const struct import_file *file)
+{
+	if (!file->good)
+		return false;
+	if (file->found.is_wipe_log)
+		return file->state == FILE_UNREAD;
+	return file->found.wipe_count && (file->state == FILE_RECORDED || file->state == FILE_KNOWN);
+}
+
+static int record_file(struct import *i, unsigned number, struct fault *f)
+{
+	struct import_file *file = &i->files.at[number];
+	return is_due(file) ? erasures_record(i, file, f) : 0;
+}
+
+/* An item in review needs the reference of its event, and a failure is placed among recorded
+ * wipes. */
+static bool has_only_new_successes(struct import *i, unsigned number)
+{
+	const struct import_file *file = &i->files.at[number];
+	const struct report *r = &file->found;
+	bool is_plain = r->wipe_count <= GROUP_WIPES_MAX && !import_waits(i, file, 0);
+	for (const struct report_wipe *e = r->wipe; is_plain && e < r->wipe + r->wipe_count; e++)
+		is_plain = e->result == TRAC__OUTCOME__SUCCESS && !*e->remark
+			   && !import_waits(i, file, e->line);
+	return is_plain || !is_due(file);
+}
+
+int erasures_record_all(struct import *i, struct progress *p, struct fault *f)
+{
+	const struct reports all = { i->files.count, has_only_new_successes, record_file };
+	return groups_record(i, &all, p, f);
 }

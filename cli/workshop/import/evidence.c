@@ -55,12 +55,12 @@ static int add_event(struct import *i, struct import_file *file, struct fields *
 	return import_add(i, l, id, f);
 }
 
-static int send_events(struct import *i, struct import_file *file, struct fault *f)
+/* `before` is the result of import_count_new() before the events were added. */
+static int send_events(struct import *i, struct import_file *file, uint64_t before, struct fault *f)
 {
-	const uint64_t before = i->batch.result.recorded;
-	if (batch_send(&i->batch, f) < 0)
+	if (import_flush(i, f) < 0)
 		return -1;
-	for (uint64_t n = before; n < i->batch.result.recorded; n++)
+	for (uint64_t n = before; n < import_count_new(i); n++)
 		import_told(file, true);
 	return 0;
 }
@@ -251,8 +251,10 @@ static int disks_send(struct import *i, struct import_file *file, const struct h
 		import_told(file, false);
 	if (is_recorded || !is_news(i, file, h, listed, ms))
 		return 0;
+	const uint64_t before = import_count_new(i);
 	int rc = disks_fields(h, &file->found, listed, &l, f);
-	if (rc == 0 && (add_event(i, file, &l, ms, id, f) < 0 || send_events(i, file, f) < 0))
+	if (rc == 0
+	    && (add_event(i, file, &l, ms, id, f) < 0 || send_events(i, file, before, f) < 0))
 		rc = -1;
 	fields_clear(&l);
 	return rc;
@@ -439,7 +441,7 @@ int evidence_retract_disks(struct import *i, const struct report *inventory,
 		return rc;
 	if (retract(i, id, replacement, f) < 0)
 		return -1;
-	return batch_send(&i->batch, f);
+	return import_flush(i, f);
 }
 
 /* --- runs that are no success --- */
@@ -498,6 +500,7 @@ static int failure_send(struct import *i, struct import_file *file, const struct
 	else if (order.last_ms)
 		ms = order.last_ms;
 	is_dated &= !order.last_ms;
+	const uint64_t before = import_count_new(i);
 	/* The known holder comes last, so that the disk stays in it. */
 	const int rc =
 		for_host ? failure_add(i, file, e, &h->identity, ms,
@@ -511,7 +514,7 @@ static int failure_send(struct import *i, struct import_file *file, const struct
 			 : 0;
 	if (result < 0)
 		return -1;
-	return send_events(i, file, f);
+	return send_events(i, file, before, f);
 }
 
 int evidence_record_failure(struct import *i, struct import_file *file, const struct host *h,
@@ -535,7 +538,7 @@ int evidence_retract_failure(struct import *i, const struct wipe_ids *ids,
 		if (ids->is_recorded[k] && retract(i, ids->id[k], replacement, f) < 0)
 			return -1;
 	}
-	return batch_send(&i->batch, f);
+	return import_flush(i, f);
 }
 
 int evidence_record(struct import *i, struct import_file *file, const struct found_device *device,

@@ -141,8 +141,7 @@ static int import_ids_ask(const struct import *import, const struct made_id *mad
 		   uint8_t id[][EVENT_ID_SIZE], bool is_recorded[], struct fault *f)
 {
 	struct import *i = (struct import *)import; /* Only its connection and its notes change. */
-	made_ids_recorded(&i->batch.client, made, count, is_recorded);
-	int rc = made_ids_ask(&i->batch.client, made, count, id, f);
+	int rc = made_ids_read(&i->batch.client, made, count, id, is_recorded, f);
 	for (unsigned k = 0; rc == 0 && k < count; k++)
 		rc = skip_undone(i, id[k], &is_recorded[k], f);
 	return rc;

@@ -796,15 +796,8 @@ static int record_all(struct import *i, struct fault *f)
 	int rc = eui_match_all(i, f) < 0 ? -1 : shared_record(i, f);
 	if (rc == 0)
 		rc = machines_record(i, &p, f);
-	for (unsigned k = 0; rc == 0 && k < l->count; k++) {
-		struct import_file *file = &l->at[k];
-		/* a file may have both a machine or its disks, recorded by now, and erasures */
-		const bool is_due = file->found.is_wipe_log ? file->state == FILE_UNREAD
-			: file->state == FILE_RECORDED || file->state == FILE_KNOWN;
-		if (file->good && (file->found.wipe_count || file->found.is_wipe_log) && is_due)
-			rc = erasures_record(i, file, f);
-		progress_update(&p, k, l->count, k);
-	}
+	if (rc == 0)
+		rc = erasures_record_all(i, &p, f);
 	if (rc == 0)
 		rc = waiting_files_record(i, NULL, f);
 	for (unsigned k = 0; rc == 0 && k < l->count; k++) {

@@ -100,7 +100,9 @@ int import_attach(struct import *i, struct import_file *file, struct fault *f)
 		return 0;
 	buffer_init(&b, IMPORT_BYTES_MAX);
 	int rc = import_file_bytes(file, &b, f);
-	if (rc == 0)
+	if (rc == 0 && i->group && b.used && b.used <= ATTACH_PIECE_MAX)
+		rc = group_take_file(i, &b, f);
+	else if (rc == 0)
 		rc = attach_bytes(&i->batch.client, file->path,
 				  (struct span){ b.data, b.used }, now.b, f);
 	buffer_clear(&b);
@@ -167,7 +169,19 @@ int import_add(struct import *i, const struct fields *l, const uint8_t id[EVENT_
 	i->batch.annex.is_report = !i->is_typed;
 	const int rc = batch_add(&i->batch, l, &d, 0, f);
 	i->batch.annex.is_report = false;
+	if (rc == 0 && i->group)
+		i->group->new_events += !made_id_is_recorded(&i->batch.client, id);
 	return rc;
+}
+
+int import_flush(struct import *i, struct fault *f)
+{
+	return i->group ? 0 : batch_send(&i->batch, f);
+}
+
+uint64_t import_count_new(const struct import *i)
+{
+	return i->batch.result.recorded + (i->group ? i->group->new_events : 0);
 }
 
 json_t *import_entries(const struct import *i)
@@ -195,10 +209,10 @@ void import_told(struct import_file *file, bool is_new)
 int import_send(struct import *i, struct import_file *file, const struct fields *l,
 		const uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
-	const uint64_t recorded = i->batch.result.recorded;
-	if (import_add(i, l, id, f) < 0 || batch_send(&i->batch, f) < 0)
+	const uint64_t before = import_count_new(i);
+	if (import_add(i, l, id, f) < 0 || import_flush(i, f) < 0)
 		return -1;
-	import_told(file, i->batch.result.recorded > recorded);
+	import_told(file, import_count_new(i) > before);
 	return 0;
 }
 
@@ -229,6 +243,8 @@ int import_wait(struct import *i, struct import_file *file, unsigned line, const
 		file->state = FILE_WAITS;
 		return 0;
 	}
+	if (i->group)
+		return fault_copy(f, FAULT_INPUT, what->text); /* The report is then recorded alone. */
 	/* The doubt may come from a lost request, which no person can answer. */
 	if (client_check_operation(f) < 0)
 		return -1;

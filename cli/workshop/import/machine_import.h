@@ -6,8 +6,9 @@
  *	machines.c         which files are of one machine; whether two readings are of one disk
  *	whose_disk.c       whose is this disk? Asks tracd, too; serials that two disks have
  *	found_event.c      what was found, as the fields of events and in the words of people
- *	machines_record.c  records machines, many at once, unless they may be known
+ *	machines_record.c  records machines, unless they may be known
  *	erasures_record.c  records the erasures of logs
+ *	groups.c           records many reports at once
  *	remarks.h          successes with a remark, which a person judges
  *	evidence.h         what is recorded before any question
  */
@@ -26,12 +27,22 @@ struct shared {
 	struct report_disk one, other;
 };
 
+/* The reports whose events wait, to be sent together. */
+struct import_group {
+	struct buffer file[ATTACH_FILES_MAX]; /* Waiting events cite them, and tracd lacks them. */
+	unsigned files;
+	size_t bytes;
+	unsigned new_events;
+	bool has_failed;
+};
+
 struct import {
 	const struct import_caller *c;
 	struct batch batch;
 	struct files files;
 	struct machines machines;
 	struct waiting review;
+	struct import_group *group; /* NULL while each event is sent at once */
 	unsigned shared_count, shared_room;
 	struct shared *shared;      /* owned */
 	struct lists_options option; /* --date, --again and --no-names also apply to reports */
@@ -202,6 +213,10 @@ int import_attach(struct import *i, struct import_file *file, struct fault *f);
 /* Adds an event to the batch. */
 int import_add(struct import *i, const struct fields *l, const uint8_t id[EVENT_ID_SIZE],
 	       struct fault *f);
+/* Sends the added events, unless they wait for their group. */
+int import_flush(struct import *i, struct fault *f);
+/* Returns the number of new events, including those that wait for their group. */
+uint64_t import_count_new(const struct import *i);
 /* Records one event and counts it for the file; on return of 0 it is on disk. -1 with the client
  * open: the event was refused; with the client closed: the connection to tracd is lost. */
 int import_send(struct import *i, struct import_file *file, const struct fields *l,
@@ -222,12 +237,27 @@ json_t *import_entries(const struct import *i);
 /* Names one of these runs of events as trac undo accepts it, such as "alpha/12-14". */
 #define RANGE_SIZE (REFERENCE_MAX + 24)
 const char *import_name_run(const struct batch *b, unsigned index, char out[RANGE_SIZE]);
-/* Records all machines; what leaves a doubt waits. */
+
 struct progress;
+/* Machines or files, by their numbers. */
+struct reports {
+	unsigned count;
+	/* Returns false if recording that report needs its events to be in the log. */
+	bool (*may_join)(struct import *i, unsigned number);
+	int (*record)(struct import *i, unsigned number, struct fault *f);
+};
+#define GROUP_WIPES_MAX 64
+int groups_record(struct import *i, const struct reports *all, struct progress *p, struct fault *f);
+/* Takes the bytes of a file, which is stored before the events of the group. */
+int group_take_file(struct import *i, struct buffer *bytes, struct fault *f);
+
+/* Records all machines; what leaves a doubt waits. */
 int machines_record(struct import *i, struct progress *p, struct fault *f);
 /* Has the disks wait that hung at a USB port of a machine, when all else is recorded: they are
  * probably none of it. One that hung at several machines is the bench's own. */
 int plugged_wait(struct import *i, struct fault *f);
+/* Calls erasures_record() for all files that are due. */
+int erasures_record_all(struct import *i, struct progress *p, struct fault *f);
 /* Records the erasures of an nwipe log; what leaves a doubt waits. */
 int erasures_record(struct import *i, struct import_file *file, struct fault *f);
 /* Adds a wipe of the file to the review list, or updates its item. *f is the reason. */

@@ -83,7 +83,7 @@ struct machine {
 	unsigned *file;             /* owned; indexes into files.at, sorted by hash */
 	bool lists_disks;           /* an inventory lists its disks */
 	struct fault clash;         /* why it, or its disks, cannot be told apart; or "" */
-	bool is_recorded;
+	bool has_look_alike;        /* its serial number is new, and resembles a known one */
 	struct report all;        /* device, media and parts from all files, without duplicates */
 };
 

@@ -4,10 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/attachments/attachments.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/messages.h"
-#include "cli/core/output/progress.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/import/evidence.h"
 #include "proto/base/shell.h"
@@ -38,9 +36,7 @@ static int check_alike(struct client *c, const struct found_device *d, struct fa
 {
 	char alike[TEXT_MAX + 1];
 	struct query k = { 0 };
-	client_avoid_hubs(true); /* A question to the hubs for each machine would take too long. */
 	device_alike(c, d->serial, alike);
-	client_avoid_hubs(false);
 	const struct life *l = *alike ? known_device(c, alike, &k) : NULL;
 	bool is_typed = l != NULL;
 	for (unsigned i = 0; l && i < l->ident_count; i++)
@@ -55,9 +51,9 @@ static int check_alike(struct client *c, const struct found_device *d, struct fa
 
 /* Refuses a machine that may be one that is known under another identifier, or that gives the
  * identifier of another one, and a virtual one. */
-static int known_machine_check(const struct import *i, const struct found_device *d,
-			       struct fault *f)
+static int known_machine_check(const struct import *i, const struct machine *m, struct fault *f)
 {
+	const struct found_device *d = &m->all.device;
 	/* what runs in a window of a computer is none */
 	static const char *const sign[] = {
 		"QEMU", "VMware", "VirtualBox", "innotek", "Xen", "Bochs", "Parallels", "KVM",
@@ -109,13 +105,10 @@ static int known_machine_check(const struct import *i, const struct found_device
 		return fault_set(f, FAULT_INPUT, MESSAGE_SAME_CHASSIS, d->chassis_serial,
 				 shell_command("%s", d->chassis_serial).text,
 				 shell_command("%s", *d->serial ? d->serial : d->uuid).text);
-	return d->serial[0] ? check_alike(c, d, f) : 0;
+	return m->has_look_alike ? check_alike(c, d, f) : 0;
 }
 
 /* --- one machine --- */
-
-/* Events that are sent together. */
-#define GROUP_MAX 256
 
 static int by_hash(const void *a, const void *b)
 {
@@ -157,7 +150,7 @@ static int machine_fields(struct import *i, const struct machine *m, unsigned fr
 			  struct fields *l, uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
 	struct made_id made = { 0 };
-	if (known_machine_check(i, &m->all.device, f) < 0 || identified_fields(&m->all, l, f) < 0
+	if (known_machine_check(i, m, f) < 0 || identified_fields(&m->all, l, f) < 0
 	    || device_fields(&m->all.device, l, f) < 0
 	    || date_field(i, &m->all.time, &i->files.at[m->file[from]], l, f) < 0)
 		return -1;
@@ -227,12 +220,12 @@ static int machine_retract(struct import *i, const struct machine *m, struct fau
 	return rc;
 }
 
-static int machine_record(struct import *i, const struct machine *m, struct fault *f)
+static int machine_record(struct import *i, unsigned number, struct fault *f)
 {
+	const struct machine *m = &i->machines.at[number];
 	if (m->clash.text[0])
 		return machine_wait(i, m, &m->clash, f);
-	unsigned from = m->is_recorded ? m->file_count : 0;
-	for (; from < m->file_count; from += EVENT_ATTACHMENTS_MAX) {
+	for (unsigned from = 0; from < m->file_count; from += EVENT_ATTACHMENTS_MAX) {
 		struct fields l = { 0 };
 		uint8_t id[EVENT_ID_SIZE];
 		int rc = machine_fields(i, m, from, &l, id, f);
@@ -247,100 +240,35 @@ static int machine_record(struct import *i, const struct machine *m, struct faul
 	return machine_retract(i, m, f) < 0 ? -1 : machine_done(i, m);
 }
 
-/* --- many at once --- */
+/* --- all machines --- */
 
-/* This only saves time: the disk is synced once for many files, and once for many events. What
- * fails here is done again for one machine, which tells why. */
-
-/* Stores the files of machine number k and of those behind it, as many as one request takes; none
- * that has changed since. */
-static void attach_ahead(struct import *i, unsigned k, struct fault *f)
+/* A machine without a serial number, or with an IMEI, is compared with all that are recorded. */
+static bool may_join_group(struct import *i, unsigned number)
 {
-	struct import_file *file[ATTACH_FILES_MAX];
-	struct buffer content[ATTACH_FILES_MAX];
-	struct span bytes[ATTACH_FILES_MAX];
-	size_t size = 0;
-	unsigned count = 0;
-	bool is_full = false;
-	for (; !is_full && k < i->machines.count; k++) {
-		const struct machine *m = &i->machines.at[k];
-		for (unsigned n = 0; n < m->file_count; n++) {
-			struct import_file *one = &i->files.at[m->file[n]];
-			struct buffer *b = &content[count];
-			is_full |= count == ATTACH_FILES_MAX
-				|| size + one->size > CONTROL_BYTES_MAX / 2;
-			if (is_full || one->attached || one->size > ATTACH_PIECE_MAX)
-				continue;
-			buffer_init(b, ATTACH_PIECE_MAX);
-			if (import_file_bytes(one, b, f) < 0 || !b->used) {
-				buffer_clear(b);
-				continue;
-			}
-			bytes[count] = (struct span){ b->data, b->used };
-			file[count++] = one;
-			size += b->used;
-		}
-	}
-	const bool good = count && attach_many(&i->batch.client, bytes, count, f) == 0;
-	while (count-- > 0) {
-		file[count]->attached = good;
-		buffer_clear(&content[count]);
-	}
+	const struct machine *m = &i->machines.at[number];
+	bool may_join = !*m->clash.text && *m->all.device.serial && !*m->all.device.imei
+			&& m->file_count <= EVENT_ATTACHMENTS_MAX;
+	for (unsigned k = 0; may_join && k < m->file_count; k++)
+		may_join = !import_waits(i, &i->files.at[m->file[k]], 0);
+	return may_join;
 }
 
-/* Machines whose events are sent together. */
-struct group {
-	struct import *i;
-	unsigned told, end;
-};
-
-static void on_told(void *ctx, uint64_t index, bool is_new)
+static int find_look_alikes(struct import *i, struct fault *f)
 {
-	struct group *g = ctx;
-	struct machine *m = &g->i->machines.at[g->told++];
-	(void)index;
-	m->is_recorded = true;
-	import_told(&g->i->files.at[m->file[0]], is_new);
-}
-
-/* Adds the event of machine number g->end. false: it is recorded alone. */
-static bool group_add(struct group *g, struct fault *f)
-{
-	struct import *i = g->i;
-	const struct machine *m = &i->machines.at[g->end];
-	struct fields l = { 0 };
-	uint8_t id[EVENT_ID_SIZE];
-	if (!i->files.at[m->file[0]].attached)
-		attach_ahead(i, g->end, f);
-	/* without a serial, or with an IMEI, it is compared with all that are recorded */
-	bool good = i->batch.client.fd >= 0 && !m->clash.text[0] && m->all.device.serial[0]
-		&& !m->all.device.imei[0] && m->file_count <= EVENT_ATTACHMENTS_MAX
-		&& machine_fields(i, m, 0, &l, id, f) == 0 && import_add(i, &l, id, f) == 0;
-	fields_clear(&l);
-	return good;
+	struct alike_asked *asked = calloc(i->machines.count + 1, sizeof *asked);
+	for (unsigned k = 0; k < i->machines.count; k++)
+		ident_query(i->machines.at[k].all.device.serial, asked[k].value);
+	const int rc = devices_alike(&i->batch.client, asked, i->machines.count, false, f);
+	for (unsigned k = 0; k < i->machines.count; k++)
+		i->machines.at[k].has_look_alike = asked[k].has_others;
+	free(asked);
+	return rc;
 }
 
 int machines_record(struct import *i, struct progress *p, struct fault *f)
 {
-	struct group g = { .i = i };
-	struct batch *b = &i->batch;
-	int rc = 0;
-	for (unsigned k = 0; rc == 0 && k < i->machines.count; k++) {
-		if (k >= g.end) {
-			b->listener.acknowledged = on_told;
-			b->listener.ctx = &g;
-			g.told = g.end = k;
-			while (g.end < i->machines.count && b->count < GROUP_MAX
-			       && group_add(&g, f))
-				g.end++;
-			if (b->client.fd >= 0)
-				batch_send(b, f);
-			b->listener.acknowledged = NULL;
-		}
-		rc = i->batch.client.fd < 0 ? -1 : machine_record(i, &i->machines.at[k], f);
-		progress_update(p, k, i->machines.count, k);
-	}
-	return rc;
+	const struct reports all = { i->machines.count, may_join_group, machine_record };
+	return find_look_alikes(i, f) < 0 ? -1 : groups_record(i, &all, p, f);
 }
 
 /* --- what was plugged in --- */

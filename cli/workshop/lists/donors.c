@@ -183,7 +183,10 @@ int donors_store_row(struct list_plan *plan, const struct fields *row, struct fa
 	if (!*d.name)
 		found_text(d.name, c->last, strlen(c->last));
 	d.type = donor_type(fields_value(row, "donor_type"));
-	if (donor_save(home, &d, false, f) < 0 && f->code != FAULT_INPUT)
+	struct private_db *db = batch_begin_unflushed(plan->batch);
+	const int rc = donor_save(home, &d, false, f);
+	batch_end_unflushed(db);
+	if (rc < 0 && f->code != FAULT_INPUT)
 		return -1;
 	if (plan->donors.count == FIELDS_MAX)
 		fields_clear(&plan->donors);

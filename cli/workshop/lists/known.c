@@ -686,7 +686,7 @@ int known_check_alike(void *ctx, struct fault *f)
 			ident_query(named[count].serial, asked[count].value), count++;
 		if (at > 0 && count < ALIKE_ASKED_MAX)
 			continue;
-		if (devices_alike(&b->client, asked, count, true, f) < 0)
+		if (devices_alike(&b->client, asked, count, false, f) < 0)
 			return -1;
 		/* the inventory numbers of known devices are asked for together */
 		struct query q = { 0 };

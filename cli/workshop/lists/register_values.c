@@ -896,12 +896,13 @@ int register_save_answers(const struct register_import *r, struct fault *f)
 	char hex[2 * HASH_SIZE + 1];
 	const char *name;
 	json_t *entry;
-	int rc = 0;
-	json_object_foreach(r->meanings, name, entry) rc = rc < 0 ? rc : save_donor(r, entry, f);
-	if (rc < 0 || private_begin(r->db, f) < 0)
+	int rc = private_begin(r->db, f);
+	if (rc < 0)
 		return -1;
 	json_object_foreach(r->meanings, name, entry)
 	{
+		if (rc == 0)
+			rc = save_donor(r, entry, f);
 		if (rc == 0 && has_flag(entry, "is_answer"))
 			rc = saved_answers_set(r->db, SAVED_MEANING, make_stored_key(r, entry, hex),
 					       text_in(entry, "word"), f);

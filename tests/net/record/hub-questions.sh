@@ -41,6 +41,13 @@ asks_little trac lac record received "${devices[@]}" maker=HP type=laptop
 serials 5CA >"$WORK/devices"
 asks_little trac lac label --devices "$WORK/devices" --sheet 24 -o "$WORK/labels.pdf"
 
+say "a list notices a number that resembles one at the hub"
+exits 0 trac pont record received 5CG7O12345 maker=HP type=laptop date=2026-03-01
+settle
+{ say kind,serial,type && serials 5CE | sed 's/.*/received,&,laptop/'; } >"$WORK/list.csv"
+say received,5CG7012345,laptop >>"$WORK/list.csv"
+refused 65 'looks like the known device 5CG7O12345' trac lac import --date 2026-03-02 "$WORK/list.csv"
+
 say "an arrival under a replaced number"
 exits 0 trac lac record received 5CG3000BB7 maker=HP type=laptop date=2026-03-01
 exits 0 trac lac record sent 5CG3000BB7 to=pont date=2026-03-03

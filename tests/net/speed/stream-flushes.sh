@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A stream and a list need at most one flush for five events, in any order of their lines.
+# A stream and a list need at most one flush for five events, in any order of their lines, also if
+# they name new donors. A stored file needs one more.
 # area: speed
 # cost: light
 set -euo pipefail
@@ -12,12 +13,13 @@ TRACE=(strace -f -qq -e 'trace=fsync,fdatasync' -e signal=none -A -o "$WORK/flus
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop "${TRACE[@]}" -D
 
-# check WHAT EVENTS WORD...: counts the flushes of trac and of tracd
+# check WHAT EVENTS WORD...: counts the flushes of trac and of tracd, apart from one for each of
+# $FILES files
 check() {
 	local flushes events
 	flushes=$(grep -c 'sync(' "$WORK/flushes") events=$(field shop own_size)
 	"${TRACE[@]}" "$BIN/trac" --home "$WORK/shop" "${@:3}" >/dev/null
-	flushes=$(($(grep -c 'sync(' "$WORK/flushes") - flushes))
+	flushes=$(($(grep -c 'sync(' "$WORK/flushes") - flushes - ${FILES:-0}))
 	events=$(($(field shop own_size) - events))
 	say "$1: $events events, $flushes flushes"
 	((events == $2 && flushes * 5 <= events)) || fail "$1: too many flushes, or not $2 events"
@@ -48,4 +50,18 @@ check "a stream by action" 200 record -q - <"$WORK/lines"
 	done
 } >"$WORK/list.csv"
 check "a list" 180 import -q "$WORK/list.csv"
+for first in Aline Bruno Carole David Emma Farid Gina Hugo Iris Jules; do
+	for last in Durand Morel Petit Roux Blanc Marin Faure Perrin Robin Masson; do
+		jq -nc --arg name "$first $last" --arg serial "7CD$((++n * 7919))" '{kind: "received",
+			serial: $serial, type: "laptop", donor: $name, donor_type: "individual",
+			date: "2026-11-02"}'
+	done
+done >"$WORK/lines"
+check "new donors" 100 record -q - <"$WORK/lines"
+mkdir "$WORK/logs"
+for serial in $(jq -r .serial "$WORK/lines"); do
+	sed "s/5CG8TSTS01/$serial/; s/S3TSTS01/S3T$serial/" \
+		tests/vectors/benches/shredos-stick/nwipe_log_20261201-100000.txt >"$WORK/logs/$serial.txt"
+done
+FILES=100 check "logs of nwipe" 200 import -q "$WORK/logs"
 check_all
