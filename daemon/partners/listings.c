@@ -338,7 +338,7 @@ static void describe_self(struct partners *self, Trac__Listing *l)
 	l->title = (char *)s->title;
 	l->commune = (char *)s->commune;
 	if (s->role != TRAC__ROLE__WORKSHOP) {
-		if (*s->http && (settings_pages(s) & needed) == needed)
+		if ((*s->http || *s->http_public) && (settings_pages(s) & needed) == needed)
 			l->public_url = (char *)s->public_url;
 		l->has_follows_gifts = l->follows_gifts = *l->public_url != '\0';
 		return;
