@@ -53,6 +53,10 @@ void hand_overs_note_return(struct life *l, unsigned line, bool has_user)
 	if (!has_user || !l->hand_over_count || status == HAND_OVER_VALID)
 		return;
 	struct hand_over *h = &l->hand_over[l->hand_over_count];
+	/* The sale was that of another device, and still counts. This one must not count again. */
+	if (at->event->returned->reason == TRAC__RETURN_REASON__REFUNDED
+	    && hand_over_body(l, h - 1)->exchange)
+		return;
 	do {
 		h--;
 		h->status = status;

@@ -85,7 +85,7 @@ const struct figure figures[] = {
 	  "smartphones.",
 	  "Appareils reçus par un ménage modeste qui ne sont ni des ordinateurs, ni des tablettes, "
 	  "ni des smartphones." },
-	{ "I03xp", "Left out of I03: incomplete", "Hors I03 : remises incomplètes", UNIT_COUNT,
+	{ "I03xp", "Left out of I03: incomplete", "Hors I03 : remises incomplètes", UNIT_COUNT,
 	  MEASURE_OUT_PUBLIC, 0, 0, EVERYWHERE,
 	  "Hand-overs that may count in I03, but lack the recipient's situation, the type of "
 	  "device or the kind of hand-over.",

@@ -89,8 +89,10 @@ tell beta "$(serial 9)" 12 returned reason=delivery_error
 BIN=$UNCONFIRMED refused 0 "no shipment" tell beta "$(serial 10)" 04 received origin=network
 wipe beta "$(serial 10)" 05 success
 tell beta "$(serial 11)" 05 lost nature=theft
-arrive_other beta "$(serial 12)" 01
 unchanged "a movement"
+# The network counts one collection of a device, and the earlier arrival has it during a dispute.
+arrive_other beta "$(serial 12)" 01
+record_of_alpha | diff - <(sed '/^I01,/s/18/17/g' "$WORK/before")
 
 say "the events are shown, and claims are disputes"
 assert_json '.devices[0].events[-1] | (.counted | not) and (.notes | index("not_counted"))' \
@@ -116,6 +118,7 @@ for _ in arrivals wipes; do
 done
 assert_json '.disputes == []' trac hub disputes --json
 assert_json '.disputed == []' certificate alpha "${all[@]}"
+unchanged "a dispute that has ended"
 
 say "honest events count"
 failed 5CG8001AAA

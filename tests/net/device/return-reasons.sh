@@ -73,7 +73,7 @@ says "came back: given back by the partner" trac lac show $PARTNER
 
 counts() {
 	json_matches '[.figures[] | {(.id): .numerator}] | add |
-		.I01 == 4 and .I03t == 3 and .I08l == 0 and .I08u == 2' \
+		.I01 == 4 and .I03t == 2 and .I08l == 0 and .I08u == 2' \
 		trac "$1" indicators I01 I03t I08l I08u --json
 }
 counts lac || fail "the workshop: $(trac lac indicators I01 I03t I08l I08u)"

@@ -183,7 +183,7 @@ def first_changed_month(world, step, steps):
         step = next(one for one in steps if name_of(one) == step.answers['of'])
         errors = [step] + [one for one in steps[steps.index(step):]
                            if step.act in HAND_OVERS and one.thing == step.thing]
-    if all(one.answers.get('reason') != 'delivery_error' for one in errors):
+    if all(one.answers.get('reason') not in ('delivery_error', 'refunded') for one in errors):
         return month_of(step)
     earlier = [month_of(one.step) for cycle in world.things[step.thing].cycles
                for one in cycle.hand_overs if one.step.day <= step.day]

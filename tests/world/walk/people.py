@@ -104,7 +104,8 @@ class People:
         with open(self.node.work + '/people.csv', 'w') as out:
             print(SHEET, ';'.join(cells), sep='\n', file=out)
         with open(self.node.work + '/people.map', 'w') as out:
-            print('kind=history', 'donor_type=individual', 'public=everyone', sep='\n', file=out)
+            print('kind=history', 'donor_type=individual', 'public=everyone', 'sales=solidarity',
+                  sep='\n', file=out)
         self.run('import', '--map', out.name, self.node.work + '/people.csv')
 
     # --- steps ---

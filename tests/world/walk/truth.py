@@ -627,7 +627,8 @@ class World:
         reason = step.answers['reason']
         if thing.place == 'lost' and not (reason == 'donated_back' and thing.lost_at in AWAY):
             reason = 'found'
-        if reason == 'delivery_error':
+        if reason == 'delivery_error' or (
+                reason == 'refunded' and thing.cycle.hand_overs[-1].step.act != 'replacement'):
             self.cancel(thing.cycle.hand_overs)
         if reason == 'donated_back':
             thing.place = thing.lost_at if thing.place == 'lost' else thing.place
@@ -644,7 +645,7 @@ class World:
 
     @staticmethod
     def cancel(hand_overs):
-        """A delivery error cancels the last hand-over, and the partner's step before it."""
+        """Cancels the last hand-over, and the partner's step before it."""
         hand_overs[-1].is_cancelled = True
         if hand_overs[-1].is_passed_on:
             hand_overs[-2].is_cancelled = True
