@@ -78,7 +78,7 @@ static unsigned publication_flags(const Trac__Request *request)
 static unsigned recipients_flags(const Trac__Request *request)
 {
 	const Trac__RecipientsRequest *q = request->recipients;
-	return q->forget || q->has_changed || q->name ? 0 : SKIPS_COMMIT;
+	return q->forget || q->has_changed ? 0 : SKIPS_COMMIT;
 }
 
 /* --- handlers that need the whole call --- */

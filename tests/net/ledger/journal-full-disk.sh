@@ -38,8 +38,8 @@ import_list() {
 start_holding alpha
 give alpha 5CG1000001 "Nadia Benali"
 field_is alpha own_size 1
-give alpha 5CG1000002 "Paul Morel"
 import_list 2A
+give alpha 5CG1000002 "Paul Morel"
 fill
 has_alert alpha 'disk is full' || fail "$(trac alpha status)"
 is_pending alpha || fail "the commit has succeeded on a full disk"
