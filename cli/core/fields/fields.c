@@ -564,11 +564,6 @@ static const char *scalar_text(const json_t *j, char out[VALUE_ROOM])
 		return json_string_value(j);
 	if (json_is_boolean(j))
 		return json_is_true(j) ? "true" : "false";
-	/* With two decimals, a price of 40.0 cannot be taken for cents. */
-	if (json_is_real(j)) {
-		snprintf(out, VALUE_ROOM, "%.2f", json_real_value(j));
-		return strtod(out, NULL) == json_real_value(j) ? out : NULL;
-	}
 	if (!json_is_integer(j))
 		return NULL;
 	snprintf(out, VALUE_ROOM, "%" JSON_INTEGER_FORMAT, json_integer_value(j));
@@ -578,17 +573,27 @@ static const char *scalar_text(const json_t *j, char out[VALUE_ROOM])
 static int refuse_value(const char *name, const json_t *j, struct fault *f)
 {
 	if (json_is_real(j))
-		return fault_set(f, FAULT_INPUT, "%1s: a number may have at most two decimals", name);
+		return fault_set(f, FAULT_INPUT, "%1s: write a decimal number as a string, such as "
+						 "\"12.34\"", name);
 	return fault_set(f, FAULT_INPUT, "%1s: a %s is not allowed as the value of this field",
 					 name,
 			 json_is_object(j) ? FAULT_WORDS("nested object") : FAULT_WORDS(
 				"nested list"));
 }
 
+/* Only an amount in euros may have decimals. Elsewhere they would change a text, or a unit. */
+static const char *amount_text(const char *name, const json_t *j, char out[VALUE_ROOM])
+{
+	if (strcmp(name, "price") != 0 && strcmp(name, "amount") != 0)
+		return NULL;
+	snprintf(out, VALUE_ROOM, "%.2f", json_real_value(j));
+	return strtod(out, NULL) == json_real_value(j) ? out : NULL;
+}
+
 static int add_scalar(struct fields *l, const char *name, const json_t *j, struct fault *f)
 {
 	char text[VALUE_ROOM];
-	const char *value = scalar_text(j, text);
+	const char *value = json_is_real(j) ? amount_text(name, j, text) : scalar_text(j, text);
 	if (!value)
 		return refuse_value(name, j, f);
 	if (strlen(value) != (json_is_string(j) ? json_string_length(j) : strlen(value)))
