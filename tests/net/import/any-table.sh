@@ -107,6 +107,7 @@ exits 0 talk 1 yes
 is_here 8TXH003
 
 say "the next year's copy of a row may have the next loan, beside the old wipe"
+echo wipe_date=success >>"$WORK/map"
 TITLES="Série;Constructeur;Arrivée;Effacé le;Statut;Prêté le;Rendu le"
 workbook "2025|$TITLES|8TXL001;HP;15/01/2025;19/01/2025;En stock;20/02/2025;20/03/2025" \
 	"2026|$TITLES|8TXL001;HP;15/01/2025;19/01/2025;Prêté;20/02/2026;"

@@ -51,10 +51,11 @@ say "the server names the workshops in the coordinator's page"
 enter_web authority
 says alpha curl -sf -b "$WORK/jar" "$site/region"
 
-say "five weeks later, the server has their totals"
+say "five weeks later, they send their small totals"
 for node in alpha beta authority; do stop "$node"; done
 export LATE_S=$((35 * 86400)) LD_PRELOAD=$LATE
 for node in authority alpha beta; do start "$node"; done
+for node in alpha beta; do exits 0 trac $node indicators send --yes; done
 wait_for 60 "the server counts the households" counts_households authority 6
 says alpha trac authority workshops
 

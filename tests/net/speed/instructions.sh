@@ -106,6 +106,8 @@ count_trac trac-record 1 record received 5CG8100001 type=laptop maker=HP donor_t
 count_trac trac-record-stream $((DEVICES * 2)) record - <"$WORK/stream"
 count_trac trac-import-logs $DEVICES import "$WORK/logs"
 
+# Otherwise the first status after the restart would count these events.
+exits 0 trac member indicators --member member
 stop member
 start member under_callgrind
 wait_for 90 "the workshop asks the hub" shows member "$serial"
