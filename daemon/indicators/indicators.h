@@ -58,7 +58,12 @@ void indicators_start_evaluation(struct indicators *self, struct call *c);
 void indicators_start_snapshot(struct indicators *self, struct call *c);
 /* Always makes the call pending. It needs no request, and its reply has the facts of the dashboard
  * (daemon/pages/facts.h) instead of a packed Reply. */
-void indicators_start_public(struct indicators *self, struct call *c);
+/* The public titles of the members, in the order of the registry. */
+struct member_titles {
+	unsigned count;
+	char (*at)[TITLE_MAX + 1]; /* owned */
+};
+void indicators_start_public(struct indicators *self, struct call *c, struct member_titles titles);
 /* Refuses a request about the indicators of other members, whose logs this node lacks. */
 void indicators_refuse_without_logs(const struct indicators *self, struct buffer *b);
 

@@ -87,6 +87,7 @@ int asked_read(const struct indicators *self, const Trac__IndicatorRequest *q,
 
 /* The event loop fills a task, and then work() runs on a snapshot of the ledger. */
 struct indicator_task {
+	struct member_titles titles; /* only for the public figures */
 	struct indicators *indicators;
 	struct read_task read;
 	int (*work)(struct indicator_task *task, struct ledger *ledger);

@@ -136,9 +136,10 @@ static int gather_rows(const struct counters_source *s, const struct published_t
 
 /* --- who reports --- */
 
-static int take_workshops(const struct indicators *self, struct txn *t, struct facts_figures *to,
-			  struct fault *f)
+static int take_workshops(const struct indicator_task *task, struct txn *t,
+			  struct facts_figures *to, struct fault *f)
 {
+	const struct indicators *self = task->indicators;
 	const unsigned members = registry_count(self->registry);
 	to->workshop = calloc(members + 1, sizeof *to->workshop);
 	if (!to->workshop)
@@ -153,8 +154,10 @@ static int take_workshops(const struct indicators *self, struct txn *t, struct f
 		commune_department(m->commune, w->department);
 
 		to->reporting += w->last_ms > 0 || m->epoch > 1;
-		if (w->last_ms <= to->made_ms - FACTS_SILENT_MS)
-			snprintf(w->title, sizeof w->title, "%s", *m->title ? m->title : m->name);
+		const int64_t since_ms = w->last_ms ? w->last_ms : m->admitted_ms;
+		const char *title = i < task->titles.count ? task->titles.at[i] : m->title;
+		if (since_ms <= to->made_ms - FACTS_SILENT_MS)
+			snprintf(w->title, sizeof w->title, "%s", *title ? title : m->name);
 		/* a clock that is ahead does not make the figures newer than they are */
 		if (w->last_ms > to->newest_ms && w->last_ms <= to->made_ms)
 			to->newest_ms = w->last_ms;
@@ -183,7 +186,7 @@ int public_facts_write(struct indicator_task *task, struct ledger *ledger)
 		snprintf(g.region, sizeof g.region, "R%s", me->region);
 	const int rc = gather_rows(s, &task->published, &g, f) < 0
 			       ? -1
-			       : take_workshops(task->indicators, s->logs, &g, f);
+			       : take_workshops(task, s->logs, &g, f);
 	if (rc == 0)
 		facts_figures_write(&g, &task->call->reply);
 	facts_figures_clear(&g);

@@ -208,6 +208,7 @@ static void task_destroy(void *work)
 	for (unsigned i = 0; i < PUBLISHED_TABLES; i++)
 		buffer_clear(&task->table_text[i]);
 	published_tables_clear(&task->published);
+	free(task->titles.at);
 	free(task);
 }
 
@@ -312,9 +313,10 @@ void indicators_start_evaluation(struct indicators *self, struct call *c)
 		indicators_ask_hubs(self, c);
 }
 
-void indicators_start_public(struct indicators *self, struct call *c)
+void indicators_start_public(struct indicators *self, struct call *c, struct member_titles titles)
 {
 	struct indicator_task *task = task_create(self, c);
+	task->titles = titles;
 	task->work = public_facts_write;
 	ledger_queue_read(self->ledger, &task->read);
 	call_defer(c, &task_type, task);

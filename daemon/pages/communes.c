@@ -25,31 +25,37 @@ const char *commune_title(const char *code, char out[COMMUNE_TITLE_SIZE])
 	return out;
 }
 
-/* Counts the communes of one row that have the folded name, and writes the code of the last. */
-static unsigned search_row(const char *row, const char *wanted, char code[6])
+/* Folds a name, and writes "st" and "ste" in full. */
+static void fold_name(const char *name, char out[2 * NAME_FOLDED_SIZE])
 {
-	char title[COMMUNE_TITLE_SIZE], folded[NAME_FOLDED_SIZE];
-	unsigned count = 0;
-	for (const char *at = row; (at = strchr(at, ';')) != NULL; at++) {
-		const char *name = at + strlen(";31555 ");
-		if (*name >= 'A' && *name <= 'Z' && (*name | 0x20) != (*wanted | 0x20))
-			continue;
-		snprintf(title, sizeof title, "%.*s", (int)strcspn(name, ";"), name);
-		name_fold(title, folded);
-		if (strcmp(folded, wanted) != 0)
-			continue;
-		snprintf(code, 6, "%.5s", at + 1);
-		count++;
+	char folded[NAME_FOLDED_SIZE], *rest;
+	name_fold(name, folded);
+	*out = '\0';
+	for (const char *word = strtok_r(folded, " ", &rest); word;
+	     word = strtok_r(NULL, " ", &rest)) {
+		const size_t used = strlen(out);
+		const bool is_short = !strcmp(word, "st") || !strcmp(word, "ste");
+		snprintf(out + used, 2 * NAME_FOLDED_SIZE - used, "%s%s%s", used ? " " : "",
+			 is_short ? "sain" : "", word + is_short);
 	}
-	return count;
 }
 
-bool commune_search(const char *name, char code[6])
+void commune_search(const char *name, void (*visit)(void *ctx, const char *code), void *ctx)
 {
-	char wanted[NAME_FOLDED_SIZE];
-	unsigned count = 0;
-	name_fold(name, wanted);
-	for (unsigned i = 0; *wanted && i < data_communes.count; i++)
-		count += search_row(data_row(&data_communes, i).cell[1], wanted, code);
-	return count == 1;
+	char wanted[2 * NAME_FOLDED_SIZE], title[COMMUNE_TITLE_SIZE], folded[NAME_FOLDED_SIZE];
+	char code[6];
+	fold_name(name, wanted);
+	for (unsigned i = 0; *wanted && i < data_communes.count; i++) {
+		for (const char *at = data_row(&data_communes, i).cell[1];
+		     (at = strchr(at, ';')) != NULL; at++) {
+			const char *its = at + strlen(";31555 ");
+			if (*its >= 'A' && *its <= 'Z' && (*its | 0x20) != (*wanted | 0x20))
+				continue;
+			snprintf(title, sizeof title, "%.*s", (int)strcspn(its, ";"), its);
+			name_fold(title, folded);
+			snprintf(code, sizeof code, "%.5s", at + 1);
+			if (strcmp(folded, wanted) == 0)
+				visit(ctx, code);
+		}
+	}
 }

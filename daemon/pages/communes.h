@@ -2,15 +2,12 @@
 #ifndef TRAC_PAGES_COMMUNES_H
 #define TRAC_PAGES_COMMUNES_H
 
-#include <stdbool.h>
-
 #define COMMUNE_TITLE_SIZE 80
 
 /* Returns the name for an INSEE code, or "" if no commune has that code. */
 const char *commune_title(const char *code, char out[COMMUNE_TITLE_SIZE]);
 
-/* Writes the INSEE code of the commune with that name. Returns false if there is none, or if
- * several communes have the name. */
-bool commune_search(const char *name, char code[6]);
+/* Visits the INSEE code of each commune with that name, in which "St" may stand for "Saint". */
+void commune_search(const char *name, void (*visit)(void *ctx, const char *code), void *ctx);
 
 #endif

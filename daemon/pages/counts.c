@@ -61,7 +61,7 @@ unsigned counts_last_year(const struct facts_figures *g, unsigned month)
 bool counts_is_silent(const struct facts_figures *g, const struct choice *c,
 		      const struct facts_workshop *w)
 {
-	return w->last_ms <= g->made_ms - FACTS_SILENT_MS &&
+	return *w->title && w->last_ms <= g->made_ms - FACTS_SILENT_MS &&
 	       (!*c->department || place_holds(c->department, w->department));
 }
 

@@ -371,11 +371,27 @@ static void write_parts(const struct page *p, const struct facts_device *d)
 	html_write(p, "</dl>\n</section>\n");
 }
 
+void page_write_closed(const struct page *p, const char *workshop)
+{
+	html_write(p, "<section class=\"card next\">\n<header><h2>%s</h2></header>\n<p><strong>",
+		   say(p, "L'atelier a fermé", "The workshop has closed"));
+	html_text(p, workshop);
+	html_write(p, "</strong> %s ",
+		   say(p, "ne fait plus partie du réseau. Adressez-vous au réseau.",
+		       "is no longer part of the network. Ask the network instead."));
+	html_contact(p, p->imprint->contact);
+	html_write(p, "</p>\n</section>\n");
+}
+
 /* Who answers for the device, and how to reach them. The site's contact is the fallback. */
 static void write_contact(const struct page *p, const struct facts_device *d)
 {
 	const char *contact = *d->contact ? d->contact : p->imprint->contact;
 	const bool is_given = d->stage == STAGE_GIVEN;
+	if (d->has_closed) {
+		page_write_closed(p, d->workshop);
+		return;
+	}
 	html_write(p, "<section class=\"card next\">\n<header><h2>%s</h2></header>\n<p><strong>",
 		   is_given ? say(p, "Une panne, une question\u00a0?", "A fault or a question?") :
 		   say(p, "Si vous avez cet appareil, prévenez l'atelier",

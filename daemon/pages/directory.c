@@ -10,6 +10,7 @@
 #include "daemon/pages/communes.h"
 #include "proto/base/bytes.h"
 #include "proto/base/csv_write.h"
+#include "proto/calendar/commune.h"
 #include "proto/calendar/neighbours.h"
 #include "proto/redaction/name.h"
 #include "proto/wire/event.pb-c.h"
@@ -24,6 +25,8 @@ struct directory {
 	int chosen;                         /* for place_at(); -1: no département is chosen */
 	enum nearness nearness[PLACES_MAX]; /* indexed like place_at() */
 	unsigned count[NEAR_OTHER + 1];     /* workshops */
+	bool has_town[PLACES_MAX];          /* A commune there has the name in the query. */
+	unsigned towns;                     /* the number of such départements */
 };
 
 /* Active workshops come first. An unknown département sorts last. */
@@ -195,6 +198,23 @@ static void write_empty(const struct page *p, const char *title, const char *adv
 		   ICON("geo-alt"), title, advice);
 }
 
+/* Writes the workshops that have the name in the query, or that are in the département of a town
+ * with that name. Returns false if there is none. */
+static bool write_matches(const struct directory *d)
+{
+	const struct facts_entry *first = d->facts->entry;
+	unsigned count = 0;
+	for (const struct facts_entry *e = first; *d->query && e < first + d->facts->count; e++) {
+		const int at = place_find(e->department);
+		if (!name_occurs(e->title, d->query) && (at < 0 || !d->has_town[at]))
+			continue;
+		if (count++ == 0)
+			write_heading(d->page, false, d->query);
+		directory_write_entry(d->page, e);
+	}
+	return count > 0;
+}
+
 static void write_all(const struct directory *d)
 {
 	const struct page *p = d->page;
@@ -268,12 +288,12 @@ static void write_list(const struct directory *d)
 	const struct page *p = d->page;
 	char lang[16];
 	html_write(p, "<div class=\"stack\">\n");
-	if (d->chosen < 0)
-		write_all(d);
-	else
-		write_nearby(d);
-	html_write(p, "<div class=\"actions\">");
 	if (d->chosen >= 0)
+		write_nearby(d);
+	else if (!write_matches(d))
+		write_all(d);
+	html_write(p, "<div class=\"actions\">");
+	if (*d->query)
 		html_write(p, "<a class=\"button quiet\" href=\"%s%s%s\">%s (%u)</a>\n", p->root,
 			   &DIRECTORY_PATH[1], page_lang(p, lang),
 			   say(p, "Tous les ateliers", "All workshops"), d->facts->count);
@@ -377,19 +397,23 @@ static void write_hero(const struct page *p, const char *title, const char *quer
 	html_write(p, "<button>%s</button></form></section></div>\n", say(p, "Chercher", "Search"));
 }
 
-static int search_place(const char *query)
+static void mark_commune(void *directory, const char *commune)
 {
-	char code[6];
-	const int place = place_search(query);
-	if (place >= 0 || !commune_search(query, code))
-		return place;
-	code[strncmp(code, "97", 2) == 0 ? 3 : 2] = '\0';
-	return place_find(code);
+	struct directory *d = directory;
+	char department[4];
+	commune_department(commune, department);
+	const int at = place_find(department);
+	if (at < 0 || d->has_town[at])
+		return;
+	d->has_town[at] = true;
+	d->chosen = d->towns++ ? -1 : at;
 }
 
 void page_directory(const struct page *p, struct facts_directory *facts, const char *query)
 {
-	struct directory d = { p, facts, query, .chosen = search_place(query) };
+	struct directory d = { p, facts, query, .chosen = place_search(query) };
+	if (d.chosen < 0)
+		commune_search(query, mark_commune, &d);
 	const char *name = say(p, "Les ateliers", "Workshops");
 	char title[128], place[64] = "", arguments[16] = "";
 	qsort(facts->entry, facts->count, sizeof *facts->entry, compare_entries);

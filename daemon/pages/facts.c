@@ -8,7 +8,7 @@
 
 /* The first byte says what follows, so that a changed form is refused and not misread. */
 #define FORM_FIGURES 7
-#define FORM_DEVICE 6
+#define FORM_DEVICE 7
 #define FORM_DATA 1
 #define FORM_DIRECTORY 1
 
@@ -233,6 +233,7 @@ void facts_device_write(const struct facts_device *d, struct buffer *out)
 	write_text(out, d->department);
 	write_text(out, d->workshop);
 	write_text(out, d->contact);
+	write_u8(out, d->has_closed);
 	write_u64(out, (uint64_t)d->given_ms);
 	write_u64(out, (uint64_t)d->repaired_ms);
 	write_u16(out, d->warranty_months);
@@ -278,6 +279,7 @@ int facts_device_read(struct span bytes, struct facts_device *d)
 	read_text(&in, d->department, sizeof d->department);
 	read_text(&in, d->workshop, sizeof d->workshop);
 	read_text(&in, d->contact, sizeof d->contact);
+	d->has_closed = read_u8(&in) != 0;
 	d->given_ms = (int64_t)read_u64(&in);
 	d->repaired_ms = (int64_t)read_u64(&in);
 	d->warranty_months = read_u16(&in);

@@ -50,7 +50,7 @@ struct facts_row {
 struct facts_workshop {
 	char department[4];
 	int64_t last_ms;               /* when a person last recorded an event there; 0: never */
-	char title[TITLE_MAX + 1];     /* of those that have not reported of late; else "" */
+	char title[TITLE_MAX + 1];     /* only of those that are silent, and not new; else "" */
 };
 
 struct facts_figures {
@@ -157,6 +157,7 @@ struct facts_device {
 	char department[4];            /* of that workshop */
 	char workshop[TITLE_MAX + 1];  /* who handed it over, else who declared it */
 	char contact[NOTICE_MAX + 1];  /* whom to ask there, as it says itself; "": it does not */
+	bool has_closed;               /* that workshop has left the network */
 	int64_t given_ms;              /* when it was made available; 0: it was not */
 	/* When its user got it back from a repair; 0: no. All else is as it was first given. */
 	int64_t repaired_ms;

@@ -525,6 +525,10 @@ static void write_effects(const struct page *p, const struct facts_gift *g,
 static void write_certificate(const struct page *p, const struct facts_gift *g)
 {
 	char address[NOTICE_MAX + 1];
+	if (g->has_closed) {
+		page_write_closed(p, g->workshop);
+		return;
+	}
 	html_write(
 		p, "<section class=\"card next\">\n<header><h2>%s</h2></header>\n<p>%s</p>\n",
 		say(p, "Une preuve à garder\u00a0?", "Do you need a proof to keep?"),
@@ -550,6 +554,14 @@ static void write_certificate(const struct page *p, const struct facts_gift *g)
 
 static void write_doubts(const struct page *p, const struct facts_gift *g)
 {
+	if (g->is_small && g->total.used)
+		html_write(
+			p, "<div class=\"note\"" ICON("info-circle") "><p>%s</p></div>\n",
+			say(p,
+			    "Pour si peu d'appareils, cette page ne dit pas lesquels ont été remis, car "
+			    "cela pourrait désigner un ménage.",
+			    "For so few devices, this page does not show which have been handed over, "
+			    "because that could identify a household."));
 	page_write_unproved(p,
 			    say(p, "Certains enregistrements de ce don ne sont pas prouvés.",
 				"Some records of this gift are not proved."),

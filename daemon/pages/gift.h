@@ -17,6 +17,7 @@ enum gift_mark { GIFT_LOCKED = 1, GIFT_MISSING = 2, GIFT_DISK_FAILED = 4, GIFT_D
 struct facts_gift {
 	enum gift_state state;
 	char workshop[TITLE_MAX + 1], contact[NOTICE_MAX + 1];
+	uint8_t has_closed;        /* That workshop has left the network. */
 	int64_t first_ms, last_ms; /* the civil times of the arrivals */
 	struct donor_summary total;
 	unsigned withdrawn, shortfall; /* as in struct donation */

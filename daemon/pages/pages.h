@@ -54,4 +54,7 @@ const char *page_conformity(const struct page *p);
 /* A page that says in a sentence what went wrong, in both languages as given. */
 void page_refusal(const struct page *p, unsigned status, const char *french, const char *english);
 
+/* Takes the place of the contact of a workshop that has left the network. */
+void page_write_closed(const struct page *p, const char *workshop);
+
 #endif

@@ -91,6 +91,13 @@ int place_search(const char *typed)
 		department_of_digits(wanted, code);
 		return place_find(code);
 	}
+	/* The postal code of an address, such as "31000 Toulouse" */
+	char *digits = wanted + strcspn(wanted, "0123456789");
+	if (strspn(digits, "0123456789") == 5) {
+		digits[5] = '\0';
+		department_of_digits(digits, code);
+		return place_find(code);
+	}
 	for (unsigned i = 0; i < places_number(); i++) {
 		const struct place at = place_at(i);
 		if (!strcmp(wanted, compact(at.name, folded)) ||

@@ -5,7 +5,6 @@
  */
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "daemon/common/clock.h"
 #include "daemon/pages/facts.h"
@@ -16,10 +15,12 @@
 #include "proto/counting/counting.h"
 #include "proto/device/device.h"
 #include "proto/event/event.h"
+#include "proto/event/keys.h"
 #include "proto/event/kind.h"
 #include "proto/ident/label.h"
 #include "proto/members/policy.h"
 #include "proto/note/receipt.h"
+#include "proto/redaction/erases.h"
 #include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"
 
@@ -129,14 +130,24 @@ static enum facts_truth truth_of(enum truth t)
 	return t == TRUE_ ? FACTS_YES : t == FALSE_ ? FACTS_NO : FACTS_UNKNOWN;
 }
 
-/* "HP EliteBook 840": the model often begins with the brand. */
-static void take_model(const Trac__Identified *i, struct facts_device *out)
+/* The maker of an arrival is stored with the serial number. */
+static void take_model(const struct life *l, struct facts_device *out)
 {
-	const char *brand = i->brand ? i->brand : "", *model = i->model ? i->model : "";
-	const bool twice = !strncasecmp(model, brand, strlen(brand));
-	if (*brand || *model)
-		snprintf(out->model, sizeof out->model, "%s%s%s", twice ? "" : brand,
-			 twice || !*model || !*brand ? "" : " ", model);
+	const struct life_input *named = life_identified(l);
+	const char *brand = NULL, *model = NULL;
+	if (named)
+		event_model(named->event, &brand, &model);
+	for (const struct life_line *line = l->line; !brand && line < l->line + l->line_count;
+	     line++) {
+		const Trac__Event *e = line->input->event;
+		for (size_t i = 0; line_counts(line) && !brand && i < e->n_device; i++)
+			brand = e->device[i]->kind == TRAC__IDENTIFIER_KIND__SERIAL
+					? e->device[i]->maker
+					: NULL;
+	}
+	/* A text that stays at its workshop is only a code here. */
+	model_name(brand && alias_is(brand) ? NULL : brand, model && alias_is(model) ? NULL : model,
+		   out->model);
 }
 
 static void take_tests(const Trac__Tested *t, struct facts_device *out)
@@ -162,11 +173,15 @@ static void list_functions(uint32_t functions, bool french, char out[FACTS_UNTES
 	}
 }
 
-static void take_workshop(const struct opened_bundle *b, const char *name, struct facts_device *out)
+static void take_workshop(const struct server *self, const struct opened_bundle *b,
+			  const char *name, struct facts_device *out)
 {
-	const struct member *m = registry_by_name(b->registry, name);
-	snprintf(out->workshop, sizeof out->workshop, "%s", m && *m->title ? m->title : name);
-	bundle_contact(b, name, out->contact);
+	const struct member *m = registry_by_name(self->registry, name);
+	const char *title = m ? partners_member_title(self->partners, m) : "";
+	snprintf(out->workshop, sizeof out->workshop, "%s", *title ? title : name);
+	out->has_closed = m && !member_may_link(m);
+	if (!out->has_closed)
+		bundle_contact(b, name, out->contact);
 }
 
 /* Processor, memory, system, grade and battery, each as recorded last. */
@@ -189,19 +204,17 @@ static const struct life_line *later(const struct life_line *a, const struct lif
 }
 
 /* What an earlier owner was told is not true of this one, so most facts are of the last cycle. */
-static void take_stages(const struct opened_bundle *b, const struct life *l,
-			struct facts_device *out)
+static void take_stages(const struct server *self, const struct opened_bundle *b,
+			const struct life *l, struct facts_device *out)
 {
 	const unsigned cycle = l->cycle_count - 1;
-	const struct life_input *named = life_identified(l);
 	const struct life_line *tested = life_find_last(l, cycle, EVENT_KIND(TESTED));
 	const struct life_line *sent = life_find_last(l, ANY_CYCLE, EVENT_KIND(TRANSFER_SENT));
 	const struct life_line *given = life_hand_over(l, ANY_CYCLE);
 	const struct life_line *declared = life_find_last(l, ANY_CYCLE,
 							  EVENT_KIND(REFURBISHED_DECLARED));
 	const struct life_line *contact = later(later(declared, sent), given);
-	if (named && named->event->body_case == TRAC__EVENT__BODY_IDENTIFIED)
-		take_model(named->event->identified, out);
+	take_model(l, out);
 	if (tested) {
 		take_tests(tested->input->event->tested, out);
 		out->tested_ms = civil_ms(tested->input->event);
@@ -215,7 +228,7 @@ static void take_stages(const struct opened_bundle *b, const struct life *l,
 	out->given_ms = given && given->cycle == cycle ? civil_ms(given->input->event) : 0;
 	out->warranty_months = (uint16_t)warranty_months(l, cycle);
 	if (contact)
-		take_workshop(b, contact->input->author, out);
+		take_workshop(self, b, contact->input->author, out);
 }
 
 /* --- disks --- */
@@ -304,7 +317,7 @@ static void take_life(const struct server *self, const struct folded *d, unsigne
 	out->stage = life_is_abandoned(l) ? STAGE_ABANDONED
 		     : is_ready           ? STAGE_READY
 					  : stage_of(l, lost ? lost->input->event : NULL);
-	take_stages(&d->bundle, l, out);
+	take_stages(self, &d->bundle, l, out);
 	if (l->cycle_count > 0)
 		cycle_judge(&d->history.lives, &d->history.parts, life, l->cycle_count - 1, NULL,
 			    &truth);
@@ -342,11 +355,10 @@ static int life_find(const struct lives *l, const char *code, enum facts_found *
 
 /* Tells of a device as it was when its user first got it: the files on it are that user's own, and
  * the warranty does not begin anew. false: it cannot be told so. */
-static bool take_repaired(const struct server *self, const struct folded *d, const char *code,
-			  const struct life *now, struct facts_device *out)
+static bool take_repaired(const struct server *self, const struct folded *d, const struct life *now,
+			  struct facts_device *out)
 {
 	struct folded then = { .bundle = d->bundle };
-	enum facts_found found;
 	int life = -1, rc = 0;
 	if (now->handed_back_at < 0 || now->came_back_at <= 0)
 		return false;
@@ -355,8 +367,12 @@ static bool take_repaired(const struct server *self, const struct folded *d, con
 		if (!line || line < &now->line[now->came_back_at])
 			rc = history_add(&then.history, &d->history.input[i]);
 	}
-	if (rc == 0 && history_compute(&then.history) == 0)
-		life = life_find(&then.history.lives, code, &found);
+	/* Its label may be newer than that, so it is found by its first event. */
+	rc = rc == 0 ? history_compute(&then.history) : rc;
+	for (unsigned i = 0; rc == 0 && i < then.history.lives.count; i++) {
+		if (then.history.lives.life[i].line->input->event == now->line->input->event)
+			life = (int)i;
+	}
 	if (life >= 0) {
 		take_life(self, &then, (unsigned)life, out);
 		out->repaired_ms = civil_ms(now->line[now->handed_back_at].input->event);
@@ -381,7 +397,7 @@ int page_device_facts(struct server *self, const char *code, struct buffer *out,
 			rc = fold(&d, f);
 		const struct lives *all = &d.history.lives;
 		const int life = rc == 0 ? life_find(all, label, &facts.found) : -1;
-		if (life >= 0 && !take_repaired(self, &d, label, &all->life[life], &facts))
+		if (life >= 0 && !take_repaired(self, &d, &all->life[life], &facts))
 			take_life(self, &d, (unsigned)life, &facts);
 		folded_clear(&d);
 	}
@@ -454,10 +470,11 @@ static int evaluate_gift(struct server *self, const char *member, const char *re
 		rc = fault_set(f, FAULT_FULL, "not enough memory");
 	if (rc < 0 || !gift.receipt)
 		goto out;
-	take_workshop(&d.bundle, member, &shared);
+	take_workshop(self, &d.bundle, member, &shared);
 	take_proof(self, &d.bundle, &shared);
 	memcpy(out->workshop, shared.workshop, sizeof out->workshop);
 	memcpy(out->contact, shared.contact, sizeof out->contact);
+	out->has_closed = shared.has_closed;
 	out->pending = shared.pending;
 	out->void_ = shared.void_;
 	out->doubted = shared.doubted;

@@ -220,12 +220,23 @@ static void on_figures(void *ctx, const struct fault *error)
 	buffer_reset(&w->waiting);
 }
 
+/* The figures are made in another thread, which cannot read the listings. */
+static struct member_titles list_titles(const struct server *self)
+{
+	struct member_titles all = { .count = registry_count(self->registry) };
+	all.at = calloc(all.count + 1, sizeof *all.at);
+	for (unsigned i = 0; i < all.count; i++)
+		snprintf(all.at[i], sizeof *all.at, "%s",
+			 partners_member_title(self->partners, registry_member(self->registry, i)));
+	return all;
+}
+
 static void ask_figures(struct server *self, uint32_t request)
 {
 	struct web *w = self->web;
 	write_u32(&w->waiting, request);
 	if (!call_is_pending(&w->figures))
-		indicators_start_public(self->indicators, &w->figures);
+		indicators_start_public(self->indicators, &w->figures, list_titles(self));
 }
 
 /* The dashboard has its public address, or else that of the first listener that serves it. */

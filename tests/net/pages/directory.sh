@@ -25,7 +25,9 @@ site=http://127.0.0.1:$PORT
 make_node hub occitanie --title 'Hub Occitanie' --commune 31555 --http "127.0.0.1:$PORT"
 setting occitanie "public_url = \"$site\""
 setting occitanie 'contact = "hub@hub.example"'
-make_node hub bretagne --commune 35238 --http 127.0.0.1:0
+make_node hub bretagne --commune 35238
+next_port
+setting bretagne "http_public = \"127.0.0.1:$PORT\""
 setting bretagne 'public_url = "https://bretagne.example"'
 make_node workshop alpha --title 'Atelier <Garonne>' --commune 31555
 setting alpha 'contact = "alpha@garonne.example, <b>du mardi au samedi</b>"'
@@ -53,9 +55,13 @@ says 'Atelier;Code INSEE;' page 'workshops.csv?lang=fr'
 says 'href="mailto:alpha@garonne.example?subject=Donner%20du%20mat' page workshops
 says 'href="mailto:hub@hub.example?subject=' page workshops
 ! grep -e '<Garonne>' -e '<b>' -e '<i>' -e '<script' "$WORK/out" || fail "text has become markup"
-for query in 31 31000 haute+garonne Toulouse labege; do
+for query in 31 31000 haute+garonne Toulouse labege 31000+Toulouse St+Gaudens; do
 	says 'Atelier &#60;Garonne&#62;,Atelier Tarn' titles "$query"
 done
+# A workshop's name, and a town whose name is in several départements
+[ "$(titles atelier+rennes),$(titles St+Sulpice+la+Pointe)" = \
+	'Atelier Rennes,Atelier Tarn,Atelier &#60;Garonne&#62;' ] || fail "$(titles atelier+rennes)"
+[ "$(titles Saint-Alban)" = 'Atelier &#60;Garonne&#62;' ] || fail "$(titles Saint-Alban)"
 says 'Aucun atelier dans ce département' page 'workshops?q=Ari%C3%A8ge'
 for query in %00%ff '%22%3E%3Cscript%3E' "$(printf 'x%.0s' {1..200})" '&&=&'; do
 	says 'Atelier Rennes' page "workshops?q=$query"
