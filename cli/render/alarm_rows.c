@@ -10,6 +10,7 @@
 void alarms_say(struct rows *r, const struct view *v)
 {
 	const unsigned count = v->parts.alarm_count;
+	r->keys = "time,device,medium,alarm,author,reference";
 	for (unsigned i = 0; i < count; i++) {
 		const struct alarm *a = &v->parts.alarm[r->as == ROWS_JSON ? i : count - 1 - i];
 		if (!a->healed) {

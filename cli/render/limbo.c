@@ -46,6 +46,7 @@ static unsigned find_late(const struct view *v, struct late *late, bool sorted)
 
 int late_say(struct rows *r, const struct view *v)
 {
+	r->keys = "device,time,from,to,refused,reference";
 	struct late *late = calloc((size_t)v->lives.count + 1, sizeof *late);
 	const unsigned count = late ? find_late(v, late, r->as != ROWS_JSON) : 0;
 	char name[NAME_TEXT], reference[REFERENCE_MAX];

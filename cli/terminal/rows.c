@@ -131,8 +131,9 @@ static void print_value(const json_t *value, FILE *out)
 }
 
 /* The keys, then the values; all rows have the same. */
-static void print_csv(const json_t *list, const char *keys, FILE *out)
+static void print_csv(const struct rows *r, FILE *out)
 {
+	const json_t *list = r->list;
 	const char *key, *comma = "";
 	json_t *row, *value;
 	size_t i;
@@ -140,7 +141,7 @@ static void print_csv(const json_t *list, const char *keys, FILE *out)
 		fprintf(out, "%s%s", comma, key);
 		comma = ",";
 	}
-	json_array_foreach(list, i, row) {
+	json_array_foreach(r->is_blank ? NULL : list, i, row) {
 		comma = "\r\n";
 		json_object_foreach(row, key, value) {
 			fputs(comma, out);
@@ -148,13 +149,13 @@ static void print_csv(const json_t *list, const char *keys, FILE *out)
 			comma = ",";
 		}
 	}
-	fprintf(out, "%s\r\n", i ? "" : keys ? keys : "");
+	fprintf(out, "%s\r\n", r->count || !r->keys ? "" : r->keys);
 }
 
 int rows_print(struct rows *r, FILE *out, struct fault *f)
 {
 	if (r->list)
-		print_csv(r->list, r->keys, out);
+		print_csv(r, out);
 	json_decref(r->list);
 	r->list = NULL;
 	return table_print(&r->table, out, f);

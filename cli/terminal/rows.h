@@ -27,6 +27,7 @@ struct rows {
 	bool french, detail;       /* detail: --detail was given */
 	unsigned count;
 	const char *keys;          /* the first line of a CSV without rows; may be NULL */
+	bool is_blank;             /* The only row is there for its keys, and is not printed. */
 	struct text_table table;        /* for people */
 	json_t *list;              /* for programs; owned */
 };
