@@ -15,9 +15,11 @@
 #include "proto/input/value.h"
 #include "proto/redaction/name.h"
 #include "proto/tree/tree.h"
+#include "store/private/households.h"
 
 /* The code of a request is the end of the id of its event. */
 #define CODE_BYTES 6
+#define NAMESAKES_MAX 1000
 
 const struct request_state_name request_states[REQUEST_STATES] = {
 	[REQUEST_WAITING] = { "waiting", N_("Waiting for a device") },
@@ -96,7 +98,7 @@ static int read_field(const struct field *given, struct request *out, struct fau
 		return value_word(name, &trac__public__descriptor, value, &out->first.public, f);
 	if (!strcmp(name, "urgent"))
 		return value_yes(name, value, &out->first.is_urgent, f);
-	if (!strcmp(name, "date"))
+	if (!strcmp(name, "date") || !strcmp(name, FIELD_CONFIRM))
 		return 0;
 	return fault_set(f, FAULT_INPUT,
 			 "a request has no field \"%s\". Its fields are in trac help requests add",
@@ -201,6 +203,44 @@ const char request_conflict[] = FAULT_WORDS(
 	"this prescriber's reference belongs to the request %s, which has other details. Give "
 	"the new request another reference, or edit that one");
 
+const char request_duplicate[] = FAULT_WORDS(
+	"this person already has the open request %s for such a device. If they need a second "
+	"one, add confirm=repeated");
+
+/* Names are equal whatever their case, their accents and the order of their words. */
+static bool is_same_text(const struct request *a, const struct request *b, enum request_text which)
+{
+	char one[NAME_FOLDED_SIZE], other[NAME_FOLDED_SIZE];
+	if (which != REQUEST_PERSON && which != REQUEST_PRESCRIBER)
+		return !strcmp(a->text[which], b->text[which]);
+	name_sort_key(a->text[which], one);
+	name_sort_key(b->text[which], other);
+	return !strcmp(one, other);
+}
+
+static int check_duplicate(struct batch *r, const struct request *request,
+			   const struct fields *fields, struct fault *f)
+{
+	const char *person = request->text[REQUEST_PERSON];
+	uint64_t confirmed = r->options.confirmed;
+	struct requests named = { 0 };
+	if (warnings_read_codes(fields_value(fields, FIELD_CONFIRM), &confirmed, f) < 0)
+		return -1;
+	if (!*person || confirmed & WARNING_BIT(WARNING_REPEATED))
+		return 0;
+	struct private_db *db = private_open(r->client.home, PRIVATE_READ, f);
+	int rc = db ? requests_search(db, person, NAMESAKES_MAX, &named, f) : -1;
+	private_close(db);
+	for (unsigned i = 0; rc == 0 && i < named.count; i++) {
+		const struct request *other = &named.at[i];
+		if (other->last.state < REQUEST_MET && is_same_text(other, request, REQUEST_PERSON)
+		    && other->first.device_type == request->first.device_type)
+			rc = fault_set(f, FAULT_INPUT, request_duplicate, other->code);
+	}
+	free(named.at);
+	return rc;
+}
+
 static int add_request(struct batch *r, const struct fields *fields, const char *key,
 		       bool by_reference, char code[REQUEST_CODE_SIZE], struct fault *f)
 {
@@ -219,6 +259,8 @@ static int add_request(struct batch *r, const struct fields *fields, const char 
 	if (is_known > 0 && by_reference && requests_get(db, code, &known, f) < 0)
 		is_known = -1;
 	private_close(db);
+	if (is_known == 0 && check_duplicate(r, &request, fields, f) < 0)
+		return -1;
 	if (is_known == 0)
 		return r->options.is_dry_run || send_request(r, &request, fields, f) == 0 ? 1 : -1;
 	/* A request that was retracted or forgotten has nothing left to compare. */
@@ -297,17 +339,6 @@ static int apply_changes(struct batch *r, const struct request *known, const str
 	return 0;
 }
 
-/* Names are equal whatever their case, their accents and the order of their words. */
-static bool is_same_text(const struct request *a, const struct request *b, enum request_text which)
-{
-	char one[NAME_FOLDED_SIZE], other[NAME_FOLDED_SIZE];
-	if (which != REQUEST_PERSON && which != REQUEST_PRESCRIBER)
-		return !strcmp(a->text[which], b->text[which]);
-	name_sort_key(a->text[which], one);
-	name_sort_key(b->text[which], other);
-	return !strcmp(one, other);
-}
-
 int request_differs(struct batch *r, const struct request *known, const struct fields *changes,
 		    struct fault *f)
 {
@@ -337,6 +368,26 @@ static int replace_event(struct batch *r, const struct request *known, const str
 	return is_added ? batch_send(r, f) : -1;
 }
 
+/* The other texts are not written, because a colleague may have changed them meanwhile. */
+static int store_changed_texts(const char *home, const struct request *known,
+			       const struct request *edited, struct fault *f)
+{
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0) {
+		for (unsigned i = 0; rc == 0 && i < REQUEST_TEXTS; i++) {
+			if (strcmp(known->text[i], edited->text[i]) == 0)
+				continue;
+			rc = i == REQUEST_PERSON
+				     ? household_rename(db, known, edited->text[i], f)
+				     : requests_set_text(db, known->code, i, edited->text[i], f);
+		}
+		rc = private_end(db, rc, f);
+	}
+	private_close(db);
+	return rc;
+}
+
 int request_edit(struct batch *r, const struct request *known, const struct fields *changes,
 		 struct fault *f)
 {
@@ -350,7 +401,7 @@ int request_edit(struct batch *r, const struct request *known, const struct fiel
 	if (rc == 0 && e.changes_event)
 		rc = replace_event(r, known, &e, f);
 	fields_clear(&e.fields);
-	return rc < 0 ? -1 : store_texts(r->client.home, &e.request, false, f);
+	return rc < 0 ? -1 : store_changed_texts(r->client.home, known, &e.request, f);
 }
 
 int request_check_text(const char *field, const char *text, struct fault *f)

@@ -31,6 +31,9 @@ int request_add(struct batch *r, const struct fields *fields, const char *key,
 		char code[REQUEST_CODE_SIZE], struct fault *f);
 /* request_add() fails with this message if the reference is that of a different request. */
 extern const char request_conflict[];
+/* It fails with this one if the person has an open request for that type of device, unless the
+ * fields or the batch confirm WARNING_REPEATED. */
+extern const char request_duplicate[];
 /* Like request_add(), but only `key` identifies the request. */
 int request_add_further(struct batch *r, const struct fields *fields, const char *key,
 			char code[REQUEST_CODE_SIZE], struct fault *f);

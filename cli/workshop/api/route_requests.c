@@ -55,6 +55,8 @@ static int handle_post(struct api_call *call, struct fault *f)
 	if (!r)
 		return fault_set(f, FAULT_IO, "out of memory");
 	int rc = batch_open(r, call->context->home, f);
+	/* A refusal would tell a token that may read no names who has a request. */
+	r->options.confirmed = WARNING_BIT(WARNING_REPEATED);
 	const char *body = call->body.size ? (const char *)call->body.data : "";
 	if (rc == 0 && fields_from_json(&fields, body, call->body.size, f) < 0)
 		rc = api_reject(call, 400, NULL,

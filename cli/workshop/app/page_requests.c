@@ -13,6 +13,8 @@
 #include "store/private/households.h"
 
 #define FOUND_MAX 50
+/* Precedes the name of a field that has the value which the form first showed. */
+#define FORMER "former_"
 
 /* --- shared parts --- */
 
@@ -176,6 +178,17 @@ static void write_question(struct visit *v, const struct fields *answers, const 
 	     label, name, TEXT_MAX, foreign(value ? value : ""));
 }
 
+static void write_former_values(struct visit *v, const struct fields *answers)
+{
+	for (const struct field *one = answers->at; one < answers->at + answers->count; one++) {
+		if (!v->is_post)
+			form_hidden(v, ui_text(FORMER "%s", one->name), one->value);
+		else if (fields_value(&v->args, ui_text(FORMER "%s", one->name)))
+			form_hidden(v, ui_text(FORMER "%s", one->name),
+				    visit_arg(v, ui_text(FORMER "%s", one->name)));
+	}
+}
+
 /* The form edits the request that the visit names in "edit", or else adds one. */
 static void write_form(struct visit *v, const struct fields *answers, const char *problem)
 {
@@ -192,10 +205,17 @@ static void write_form(struct visit *v, const struct fields *answers, const char
 		"key", hex);
 	html(v, "<h2 id=\"act\">%s</h2>\n<div class=\"stack\">\n",
 	     is_edit ? _("Edit the request") : _("New request"));
-	if (is_edit)
+	if (is_edit) {
 		form_hidden(v, "edit", visit_arg(v, "edit"));
+		write_former_values(v, answers);
+	}
 	if (problem)
 		ui_note(v, UI_WARN, "", foreign(problem));
+	if (fields_value(answers, FIELD_CONFIRM))
+		html(v,
+		     "<label class=\"check\"><input type=\"checkbox\" name=\"" ANSWER FIELD_CONFIRM
+		     "\" value=\"repeated\"> %s</label>\n",
+		     _("This person needs a second device"));
 	form_write_prescriber(v, answers, _("Who makes it?"));
 	html(v,
 	     "<div class=\"question\" data-needed><label><span>%s</span> <small>%s</small>"
@@ -271,6 +291,14 @@ static void write_served_form(struct visit *v, const struct request *r, const ch
 	     _("Mark the request as served"));
 }
 
+static void write_reopen_form(struct visit *v, const struct request *r)
+{
+	form_about(v, "/requests/reopen", " class=\"card stack\"", "request", r->code);
+	html(v,
+	     "<h2>%s</h2>\n<div class=\"actions\"><button data-records>%s</button></div></form>\n",
+	     _(request_states[r->last.state].label), _("Reopen the request"));
+}
+
 /* --- the first tab --- */
 
 static void write_added(struct visit *v, const struct request *r)
@@ -289,13 +317,16 @@ static int show_waiting(struct visit *v, const struct fields *answers, const cha
 			struct fault *f)
 {
 	const char *closing = visit_arg(v, *visit_arg(v, "reason") ? "request" : "close"),
-		   *code = *closing ? closing : visit_arg(v, "added");
+		   *edited = visit_arg(v, "edit"),
+		   *code = *closing  ? closing
+			   : *edited ? edited
+				     : visit_arg(v, "added");
 	struct request r = { 0 };
 	if (*code && request_load(v->web->c->home, code, &r, f) < 0 && f->code != FAULT_ABSENT)
 		return -1;
 	f->code = FAULT_NONE;
 	frame_begin(v, _("Requests"));
-	if (*r.code && !*closing && r.last.state == REQUEST_WAITING)
+	if (*r.code && !*closing && !*edited && r.last.state == REQUEST_WAITING)
 		write_added(v, &r);
 	html(v, "<div class=\"cols\">\n<div class=\"stack\">\n");
 	ui_head(v, _("Requests"), _("The urgent ones, then the oldest"),
@@ -308,6 +339,11 @@ static int show_waiting(struct visit *v, const struct fields *answers, const cha
 		html(v, "<div class=\"stack\">\n");
 		write_close_form(v, &r);
 		write_served_form(v, &r, problem);
+		html(v, "</div>\n");
+	} else if (r.last.state > REQUEST_MET && !household_is_erased(r.text[REQUEST_PERSON])) {
+		html(v, "<div class=\"stack\">\n");
+		write_reopen_form(v, &r);
+		write_form(v, answers, problem);
 		html(v, "</div>\n");
 	} else {
 		write_form(v, answers, problem);
@@ -335,6 +371,13 @@ static int close_request(struct visit *v, struct fault *f)
 		       : -1;
 }
 
+static int reopen_request(struct visit *v, struct fault *f)
+{
+	if (v->is_post && request_reopen(v->web->c->home, visit_arg(v, "request"), f) < 0)
+		return -1;
+	return visit_go(v, "/requests");
+}
+
 static int show_edit(struct visit *v, struct fault *f)
 {
 	struct fields answers = { 0 };
@@ -344,6 +387,25 @@ static int show_edit(struct visit *v, struct fault *f)
 			       ? -1
 			       : show_waiting(v, &answers, NULL, f);
 	fields_clear(&answers);
+	return rc;
+}
+
+/* Only what this user has changed is saved, so that a colleague's changes stay. */
+static int edit_request(struct visit *v, struct batch *r, const struct fields *answers,
+			struct fault *f)
+{
+	struct fields changes = { 0 };
+	struct request request;
+	int rc = request_load(v->web->c->home, visit_arg(v, "edit"), &request, f);
+	for (const struct field *one = answers->at; rc == 0 && one < answers->at + answers->count;
+	     one++) {
+		const char *former = fields_value(&v->args, ui_text(FORMER "%s", one->name));
+		if (!former || strcmp(former, one->value) != 0)
+			rc = fields_add(&changes, one->name, one->value, f);
+	}
+	if (rc == 0)
+		rc = request_edit(r, &request, &changes, f);
+	fields_clear(&changes);
 	return rc;
 }
 
@@ -357,9 +419,7 @@ static int take_request(struct visit *v, const struct fields *answers, struct bu
 		return fault_set(f, FAULT_IO, "no memory");
 	int rc = batch_open(r, v->web->c->home, f);
 	if (rc == 0 && !sentence && *visit_arg(v, "edit"))
-		rc = request_load(v->web->c->home, visit_arg(v, "edit"), &request, f) < 0
-			     ? -1
-			     : request_edit(r, &request, answers, f);
+		rc = edit_request(v, r, answers, f);
 	else if (rc == 0 && !sentence)
 		rc = request_add(r, answers, *visit_arg(v, "key") ? visit_arg(v, "key") : NULL,
 				 code, f);
@@ -398,6 +458,10 @@ static int add_request(struct visit *v, struct fault *f)
 		rc = visit_go(v, "/requests?show=closed&q=%s", edited.code);
 	else if (rc == 0)
 		rc = visit_go(v, "/requests?added=%s", code);
+	else if (fault_is(f, request_duplicate) && fields_set(&answers, FIELD_CONFIRM, "", f) == 0)
+		rc = show_waiting(v, &answers,
+				  _("This person already has an open request for such a device."),
+				  f);
 	else if (f->code == FAULT_INPUT)
 		rc = show_waiting(v, &answers, lang_fault(f, problem), f);
 	fields_clear(&answers);
@@ -420,6 +484,7 @@ static int show_requests(struct visit *v, struct fault *f)
 const struct web_page pages_requests[] = {
 	{ "/requests/preview", WEB_APART, preview_request },
 	{ "/requests/close", WEB_APART, close_request },
+	{ "/requests/reopen", WEB_APART, reopen_request },
 	{ "/requests/import", WEB_APART, requests_show_import },
 	{ "/requests", WEB_APART, show_requests },
 	{ 0 },

@@ -8,6 +8,7 @@
 #include "cli/core/wording/device_type.h"
 #include "cli/workshop/app/devices.h"
 #include "cli/workshop/web/listing.h"
+#include "store/private/households.h"
 
 /* Nothing is known of these, as opposed to a count of zero. */
 #define UNKNOWN "–"
@@ -125,18 +126,20 @@ static void write_csv(struct visit *v, const struct closed *c)
 					      _("Outcome"), _("Device"), NULL });
 	for (unsigned i = 0; i < c->all.count; i++) {
 		const struct request *r = &c->all.at[i];
+		const char *person = r->text[REQUEST_PERSON];
 		if (!is_listed(c, r))
 			continue;
 		list_csv_row(
-			v, (const char *const[]){
-				   r->code, r->text[REQUEST_PERSON], r->text[REQUEST_PRESCRIBER],
-				   type_of(r),
-				   date_text(r->first.time_ms, r->first.zone_minutes, french,
-					     requested),
-				   date_text(r->last.time_ms, r->last.zone_minutes, french, closed),
-				   r->last.state == REQUEST_MET ? ui_text("%u", board_wait_days(r))
-								: "",
-				   _(request_states[r->last.state].label), r->device, NULL });
+			v,
+			(const char *const[]){
+				r->code, household_is_erased(person) ? _("name removed") : person,
+				r->text[REQUEST_PRESCRIBER], type_of(r),
+				date_text(r->first.time_ms, r->first.zone_minutes, french,
+					  requested),
+				date_text(r->last.time_ms, r->last.zone_minutes, french, closed),
+				r->last.state == REQUEST_MET ? ui_text("%u", board_wait_days(r))
+							     : "",
+				_(request_states[r->last.state].label), r->device, NULL });
 	}
 }
 

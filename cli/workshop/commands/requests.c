@@ -95,6 +95,9 @@ static int print_requests(struct context *c, const struct arguments *a, const st
 	uint32_t lacking = 0; /* bits by type of device */
 	struct rows rows;
 	rows_start(&rows, c, a);
+	rows.keys =
+		"request,state,device_type,urgent,requested,closed,days,person,prescriber,public,"
+		"commune,priority_district,charter_signed,reference,contact,note,device,offer";
 	for (unsigned i = 0; i < all->count; i++) {
 		const struct request *r = &all->at[i];
 		if (!board_matches(r, a->count ? a->operand[0] : ""))
@@ -138,6 +141,7 @@ static int print_partners(struct context *c, const struct arguments *a, struct f
 	struct rows rows;
 	int rc = 0;
 	rows_start(&rows, c, a);
+	rows.keys = "partner,device,since,days,request,person";
 	for (unsigned skip = 0, count = LOOKUP_LIST_MAX; rc == 0 && count == LOOKUP_LIST_MAX;
 	     skip += count) {
 		struct partners p;
@@ -271,6 +275,18 @@ static int run_close(struct context *c, const struct arguments *a, struct fault 
 	return 0;
 }
 
+static int run_reopen(struct context *c, const struct arguments *a, struct fault *f)
+{
+	if (request_reopen(c->home, a->operand[0], f) < 0)
+		return -1;
+	if (c->json)
+		return json_print(c->out, json_pack("{s:o}", "request", json_text(a->operand[0])),
+				  f);
+	if (!c->quiet)
+		fprintf(c->out, "%s\n", _("The request is open."));
+	return 0;
+}
+
 static int print_import(struct context *c, const struct request_import *im, struct fault *f)
 {
 	struct buffer text;
@@ -364,8 +380,9 @@ const struct verb verb_requests_add = {
 		"The field device_type is required. The other fields are person, prescriber, public,\n"
 		"urgent, date, commune, priority_district, charter_signed, reference, contact and\n"
 		"note. A request with the same prescriber and reference is recorded only once, and is\n"
-		"refused if its details differ. Other members learn only the type\n"
-		"of device, the urgency and the date.\n\n"
+		"refused if its details differ. A person's second open request for one type of device\n"
+		"needs confirm=repeated. Other members learn only the type of device, the urgency\n"
+		"and the date.\n\n"
 		"Example:\n"
 		"  trac requests add device_type=laptop person=\"Mme Benali\" prescriber=CCAS"),
 	.json = "{\"request\", \"new\": bool}",
@@ -403,6 +420,19 @@ const struct verb verb_requests_close = {
 	.least = 2,
 	.most = 3,
 	.run = run_close,
+};
+
+const struct verb verb_requests_reopen = {
+	.name = "requests reopen",
+	.operands = "REQUEST",
+	.summary = N_("reopen a request that was closed without a device"),
+	.manual = N_("The request keeps its date, and so its place in the list.\n\n"
+		     "Example:\n"
+		     "  trac requests reopen n-7f3a9c21b04e"),
+	.json = "{\"request\"}",
+	.least = 1,
+	.most = 1,
+	.run = run_reopen,
 };
 
 static const struct option_row import_options[] = {

@@ -1,10 +1,11 @@
-/* Closes a request, or gives it a hand-over that is already recorded. */
+/* Closes or reopens a request, or gives it a hand-over that is already recorded. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/core/corrections/corrections.h"
 #include "cli/workshop/requests/requests.h"
 #include "proto/event/check.h"
+#include "store/private/households.h"
 
 /* Returns the hand-over of this workshop that can be given a request, or NULL. */
 static const Trac__Event *find_hand_over(const struct selection *a, struct fault *f)
@@ -85,4 +86,31 @@ int request_close(const struct action_context *by, const char *who, const char *
 		return -1;
 	return state == REQUEST_STATES ? request_retract(by->home, &r, f)
 				       : request_store_closure(by->home, r.code, state, f);
+}
+
+int request_reopen(const char *home, const char *code, struct fault *f)
+{
+	struct request r = { 0 };
+	uint8_t id[EVENT_ID_SIZE];
+	if (request_load(home, code, &r, f) < 0)
+		return -1;
+	if (r.last.state < REQUEST_MET)
+		return 0;
+	if (r.last.state == REQUEST_MET)
+		return fault_set(f, FAULT_INPUT,
+				 "the device %s has met this request. Undo its hand-over, which "
+				 "reopens the request",
+				 r.device);
+	if (household_is_erased(r.text[REQUEST_PERSON]))
+		return fault_set(f, FAULT_INPUT,
+				 "the name of this request was erased. Record a new request");
+	/* Of two people who reopen it at once, only one undoes the closure. */
+	for (unsigned i = 0; i < EVENT_ID_SIZE; i++)
+		id[i] = r.last.event[EVENT_ID_SIZE - 1 - i];
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0)
+		rc = private_end(db, requests_correct(db, r.last.event, id, f), f);
+	private_close(db);
+	return rc;
 }

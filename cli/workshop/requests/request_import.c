@@ -198,6 +198,8 @@ static int add_request(struct work *w, const struct row *row, struct fault *f)
 	const struct request *known = row->same ? row->same : find_changed(w, row, f);
 	if (known)
 		return f->code ? -1 : update_request(w, known, row, f);
+	/* The list itself shows how many requests a household has. */
+	w->recording.options.confirmed |= WARNING_BIT(WARNING_REPEATED);
 	int is_new = request_add(&w->recording, &row->fields, key, code, f);
 	/* A household may have one file number for all its requests. */
 	if (is_new < 0 && fault_is(f, request_conflict))

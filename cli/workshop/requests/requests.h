@@ -27,6 +27,8 @@ int request_serve(const struct action_context *by, const char *who, const char *
  * state after REQUEST_MET, or REQUEST_MISTAKE. */
 int request_close(const struct action_context *by, const char *who, const char *code,
 		  const char *reason, struct fault *f);
+/* Undoes such a closure. The request keeps its date, and so its place in the list. */
+int request_reopen(const char *home, const char *code, struct fault *f);
 
 /* --- lists --- */
 

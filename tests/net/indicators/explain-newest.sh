@@ -39,6 +39,6 @@ say "recomputing in a network"
 network pont
 arrive pont 5CD0000001 02
 settle
-refused 64 'Add --member pont' trac pont indicators --recompute
+refused 64 'Add --member pont' trac pont indicators --recompute --by workshop
 says 'no difference' trac pont indicators --recompute --member pont
 exits 0 trac pont workshops
