@@ -128,7 +128,7 @@ static int check_events(const struct new_backup *new, const char *folder, struct
 		rc = store_backup_describe(&new->home->self.key, file, &text, f);
 		old.store = (char *)text.data;
 	}
-	if (rc < 0)
+	if (rc != 0)
 		fault_prefix(f, "the existing backup cannot be read. Delete it, or choose another "
 				"directory");
 	else

@@ -3,7 +3,7 @@
 #define TRAC_INDICATORS_INTERNAL_H
 
 #include "daemon/indicators/indicators.h"
-#include "proto/counting/totals_plan.h"
+#include "proto/counting/counting.h"
 #include "proto/wire/control.pb-c.h"
 #include "store/counters/counters.h"
 

@@ -10,7 +10,6 @@
 #include "daemon/pages/communes.h"
 #include "proto/base/bytes.h"
 #include "proto/base/csv_write.h"
-#include "proto/calendar/commune.h"
 #include "proto/calendar/neighbours.h"
 #include "proto/redaction/name.h"
 #include "proto/wire/event.pb-c.h"
@@ -401,7 +400,7 @@ static void mark_commune(void *directory, const char *commune)
 {
 	struct directory *d = directory;
 	char department[4];
-	commune_department(commune, department);
+	snprintf(department, sizeof department, "%.*s", strncmp(commune, "97", 2) ? 2 : 3, commune);
 	const int at = place_find(department);
 	if (at < 0 || d->has_town[at])
 		return;

@@ -12,6 +12,7 @@
 #define TRAC_PROTO_COUNTING_H
 
 #include "proto/device/device.h"
+#include "proto/counting/totals_plan.h"
 
 /* The version of the counting rules. Raise it when the same events give other measures; each node
  * then counts all devices again. */

@@ -5,8 +5,8 @@
  * covered either by a total of its own, or by the total of the rest of its year. A new total of the
  * rest replaces the earlier one, and the totals of the months that have changed.
  */
-#ifndef TRAC_PROTO_TOTALS_PLAN_H
-#define TRAC_PROTO_TOTALS_PLAN_H
+#ifndef TRAC_COUNTING_TOTALS_PLAN_H
+#define TRAC_COUNTING_TOTALS_PLAN_H
 
 #include <stdbool.h>
 #include <stdint.h>

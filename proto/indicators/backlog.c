@@ -7,7 +7,7 @@
 
 #include "proto/base/array.h"
 #include "proto/calendar/commune.h"
-#include "proto/counting/totals_plan.h"
+#include "proto/counting/counting.h"
 #include "proto/event/event.h"
 #include "proto/indicators/internal.h"
 

@@ -2,9 +2,10 @@
 """A seeded region: the events of its workshops, and the truth beside them.
 
 region.py events YEAR-MONTH WORKSHOPS DEVICES DIR   writes DIR/0, DIR/1... and DIR/truth.json
-region.py months DIR FILE TOLD                      compares months.csv of the region
+region.py months DIR FILE LAST                      compares months.csv of the region
+region.py years DIR FILE                            compares years.csv of the region
 region.py places DIR FILE PERIOD                    compares departments.csv of a quarter
-region.py published DIR FILE                        compares indicateurs.csv
+region.py published DIR FILE LAST                   compares indicateurs.csv
 """
 import collections
 import csv
@@ -16,6 +17,7 @@ PLACES = [("31", "31555"), ("82", "82121"), ("09", "09122"), ("65", "65440"), ("
           ("81", "81004"), ("30", "30189"), ("11", "11069"), ("66", "66136"), ("12", "12202"),
           ("32", "32013"), ("46", "46042"), ("48", "48095")]
 MONTHS = 14
+THRESHOLD = 5
 
 
 def month_name(month):
@@ -62,7 +64,7 @@ def events(last, workshops, devices, folder):
         poor = rnd.random() < .75
         tell("made_available", 5, mode="donation", recipient_type="final_user", department=goal,
              public="low_income" if poor else "everyone")
-        count("given_all", goal)
+        count("given_all", place)
         if poor and kind != "screen":
             count("given", goal)
     json.dump(truth, open(f"{folder}/truth.json", "w", encoding="utf-8"))
@@ -80,13 +82,13 @@ NUMBERS = ["given", "given_all", "refurbished", "collected"]
 ALL = [place for place, _ in PLACES]
 
 
-def months(folder, file, told):
+def months(folder, file, last):
     total, checked = truth_of(folder), 0
     for row in csv.DictReader(open(file, encoding="utf-8")):
+        if row["month"] > last:
+            continue
         for name in NUMBERS:
-            want = str(total(name, [row["month"]], ALL))
-            if name == "given" and row["month"] > told:
-                want = ""
+            want = "" if name == "given" else str(total(name, [row["month"]], ALL))
             checked += want not in ("", "0")
             if row[name] != want:
                 sys.exit(f"{row['month']}: {name} is {row[name]}, truly {want}")
@@ -94,35 +96,58 @@ def months(folder, file, told):
     return checked
 
 
+def months_of(year):
+    return [f"{year}-{month:02}" for month in range(1, 13)]
+
+
+def is_close_below(text, truth):
+    """A year's count loses a margin, and is rounded down to a multiple of the threshold."""
+    return text.isdigit() and truth - 2 * THRESHOLD < int(text) <= truth
+
+
+def years(folder, file):
+    total, checked = truth_of(folder), 0
+    for row in csv.DictReader(open(file, encoding="utf-8")):
+        want = total("given", months_of(row["year"]), ALL)
+        checked += want > 0
+        if want and not (is_close_below(row["given"], want) and row["given_status"] == "at_least"):
+            sys.exit(f"{row['year']}: given is {row['given']}, truly {want}")
+    print(f"{checked} yearly counts of households are true")
+    return checked
+
+
 def places(folder, file, period):
-    total, secret, checked = truth_of(folder), 0, 0
+    total, checked = truth_of(folder), 0
     year, quarter = period.split("-T")
     span = [f"{year}-{int(quarter) * 3 - i:02}" for i in range(3)]
     for row in csv.DictReader(open(file, encoding="utf-8")):
         for name in NUMBERS:
-            want = str(total(name, span, [row["department"]]))
-            secret += row[name] == "secret"
-            checked += want != "0"
-            if row[name] != want and (name != "given" or row[name] != "secret"):
+            want = "" if name == "given" else str(total(name, span, [row["department"]]))
+            checked += want not in ("", "0")
+            if row[name] != want:
                 sys.exit(f"{period} {row['department']}: {name} is {row[name]}, truly {want}")
-    print(f"{checked} numbers of départements, of which {secret} are secret")
+    print(f"{checked} numbers of départements are true")
     return checked
 
 
-def published(folder, file):
+def published(folder, file, last):
     total, checked = truth_of(folder), 0
     column = {"given": "remis_menages_modestes", "given_all": "appareils_mis_a_disposition",
               "refurbished": "appareils_reconditionnes", "collected": "appareils_collectes"}
     for row in csv.DictReader(open(file, encoding="utf-8")):
         code = row["territoire_code"]
-        if len(row["periode"]) != 7 or "T" in row["periode"] or code == "ND":
+        period = row["periode"]
+        if "T" in period or period > last or code == "ND":
             continue
+        span = months_of(period) if len(period) == 4 else [period]
         where = ALL if code in ("FR", "R76") else [code]
         for name, title in column.items():
-            want = str(total(name, [row["periode"]], where))
+            want = str(total(name, span, where))
             checked += row[title] == want != "0"
-            if row[title] != want and (name != "given" or row[title] not in ("secret", "")):
-                sys.exit(f"{row['periode']} {code}: {title} is {row[title]}, truly {want}")
+            is_withheld = name == "given" and (row[title] in ("secret", "")
+                                               or is_close_below(row[title], int(want)))
+            if row[title] != want and not is_withheld:
+                sys.exit(f"{period} {code}: {title} is {row[title]}, truly {want}")
     print(f"{checked} published numbers are true")
     return checked
 
@@ -131,5 +156,6 @@ if __name__ == "__main__":
     what, *rest = sys.argv[1:]
     if what == "events":
         events(rest[0], int(rest[1]), int(rest[2]), rest[3])
-    elif not {"months": months, "places": places, "published": published}[what](*rest):
+    elif not {"months": months, "years": years, "places": places,
+              "published": published}[what](*rest):
         sys.exit("nothing was compared")

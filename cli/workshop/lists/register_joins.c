@@ -149,8 +149,13 @@ static struct register_row *find_stay(struct register_import *r, const struct re
 	for (size_t k = at > STAYS_MAX ? at - STAYS_MAX : 0; k < r->row_count && k < at + STAYS_MAX;
 	     k++) {
 		struct register_row *other = &r->row[k];
-		if (has_arrival(other) && !strcmp(other->key, row->key)
-		    && (!found || !*day || strcmp(find_first_date(other), day) <= 0))
+		if (!has_arrival(other) || strcmp(other->key, row->key) != 0)
+			continue;
+		/* Of several loans in one stay, this row follows one that has ended. */
+		if (found && has_next_exit(found, row)
+		    && !strcmp(find_first_date(found), find_first_date(other)))
+			continue;
+		if (!found || !*day || strcmp(find_first_date(other), day) <= 0)
 			found = other;
 	}
 	return found;

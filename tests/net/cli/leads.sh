@@ -61,9 +61,9 @@ say "an unknown field lists the fields that users type, and each of them exists"
 for language in en fr; do
 	for action in received wiped tested repaired stored lent sent recycled; do
 		LC_ALL=C.UTF-8 LANGUAGE=$language exits 65 t record $action "$PC" colour=blue
-		names=$(sed -n 's/.*\(fields are\|champs sont\) //p' "$WORK/err" | tr -d ,)
-		[[ $names = *note* && $names != *_cents* ]] || fail "$action lists: $names"
-		for name in $names; do
+		listed=$(sed -n 's/.*\(fields are\|champs sont\) //p' "$WORK/err" | tr -d ,)
+		[[ $listed = *note* && $listed != *_cents* ]] || fail "$action lists: $listed"
+		for name in $listed; do
 			t record $action "$PC" "$name=1" --dry-run &>"$WORK/said" || true
 			! grep -q 'has no field' "$WORK/said" || fail "$action has no field $name"
 		done

@@ -136,17 +136,19 @@ refused 65 'sheet "2026", row 2: see the sheet "2025": line 2 lends' import
 
 say "an answer displaces an earlier one only if a row fills both columns"
 FILE=$WORK/list.csv
-TITLES="N° de série;Marque;Date d'entrée;Statut;Date de sortie;Foyer;Chez;Vu par"
+TITLES="N° de série;Marque;Date d'entrée;Statut;Date de sortie;Gamme A;Gamme B;Gamme C"
 ROW='HP;15/01/2026;Donné;20/02/2026'
 list "$TITLES" "8TXJ001;$ROW;Lilas;;Paul" "8TXJ002;$ROW;;Iris;Paul"
-exits 0 talk 8 recipient 6 recipient 7 recipient yes
-says Lilas trac shop household 8TXJ001
-says Iris trac shop household 8TXJ002
+exits 0 talk 8 model 6 model 7 model yes
+says Lilas trac shop show 8TXJ001
+says Iris trac shop show 8TXJ002
 list "$TITLES" "8TXJ001;$ROW;Lilas;Jasmin;Paul" "8TXJ002;$ROW;;Iris;Paul"
 refused 65 'in a file for --map' import
 
 say "a date may have initials, which are no result"
 list "N° de série;Marque;Date d'entrée;Date d'effacement" '8TXK001;HP;15/01/26 par ÉL;19/01/26 JP' \
 	'8TXK002;HP;15/01/26;19/01/26 KO' '8TXK003;HP;15/01/26;19/01/26 HS'
-assert_json '(.history.counts | [.erased_by_date, .refused] == [1, 2])
-	and any(.doubts[].text; test("8TXK001"))' eval 'import --json || true'
+refused 65 'JP' import
+echo "wipe_result:Date d'effacement: JP=success" >>"$WORK/map"
+assert_json '.history.counts.refused == 2' eval 'import --json || true'
+assert_json '.devices[0].data == "erased"' trac shop show 8TXK001 --json

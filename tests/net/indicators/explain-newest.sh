@@ -36,9 +36,11 @@ wait_for 30 "the row is deleted" prints 'Counted but not listed: 1' explain
 assert_json '.numerator == 18 and .found == 17 and (.complete | not)' explain --json
 
 say "recomputing in a network"
-network pont
+start_two_hubs() { start_hubs "$1" second; }
+START_HUB=start_two_hubs network pont
 arrive pont 5CD0000001 02
 settle
-refused 64 'Add --member pont' trac pont indicators --recompute --by workshop
+wait_for 60 "pont stores only its own scope" field_is pont scope own
+refused 64 'Add --member pont' trac pont indicators --recompute
 says 'no difference' trac pont indicators --recompute --member pont
 exits 0 trac pont workshops

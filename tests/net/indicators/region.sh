@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A region states its own numbers: what a coordinator, a data officer, a citizen and a journalist
-# read of a seeded region is what its generator knows; and no page moves when a device comes back.
+# read of a seeded region is what its generator knows; and a return reveals no household.
 # WORKSHOPS=13 DEVICES=3000 is the region of the study. KEEP=DIR keeps pictures of the pages there.
 # area: indicators
 # cost: light
@@ -28,6 +28,18 @@ for ((i = 0; i < shops; i++)); do
 	trac "shop$i" record - <"$WORK/seed/$i" >/dev/null
 	report_households occitanie "shop$i"
 done
+says() {
+	sed 's/<[^>]*>//g; s/\xc2\xa0/ /g' "$WORK/out/page" | tr -s ' \n' ' ' >"$WORK/said"
+	grep -qF -- "$1" "$WORK/said" || fail "no \"$1\": $(cat "$WORK/said")"
+}
+
+enter_web occitanie
+curl -sL -b "$WORK/jar" "$site/region?lang=en" >"$WORK/out/page"
+ready=$(tr -d '{}" ' <"$WORK/seed/truth.json" | tr , '\n' | awk -F: '/^ready/ { n += $2 } END { print n }')
+says "Ready to be given $ready counting only the $shops workshops"
+
+year=$(published_year) last=$(reported_month)
+publish_years occitanie
 
 addresses() {
 	world=http://127.0.0.1:$(sed -n 's/.*public pages on port \([0-9]*\).*/\1/p' \
@@ -36,25 +48,16 @@ addresses() {
 }
 wait_for 20 "HTTP is up" addresses
 fetch() { curl -sf "$world/$1" -o "$WORK/out/$2" || fail "$1"; }
-says() {
-	sed 's/<[^>]*>//g; s/\xc2\xa0/ /g' "$WORK/out/page" | tr -s ' \n' ' ' >"$WORK/said"
-	grep -qF -- "$1" "$WORK/said" || fail "no \"$1\": $(cat "$WORK/said")"
-}
 truth() { tests/net/region.py "$@" || fail "$1: not what the generator knows"; }
-# the last month that is told, and a quarter that is
-told=$(date -d "$(date +%Y-%m-15) -$(($(date +%-d) < 10 ? 2 : 1)) month" +%Y-%m)
 quarter=$(date -d "$(date +%Y-%m-15) -5 month" +%Y)-T$((($(date -d "$(date +%Y-%m-15) -5 month" +%-m) + 2) / 3))
-counted() {
-	fetch 'months.csv?department=R76' months &&
-		tests/net/region.py months "$WORK/seed" "$WORK/out/months" "$told"
-}
 
-say "the coordinator: each month of the region, and what is in stock"
-# A page keeps figures a hundred times as long as it waited for them, and ten minutes at most.
-wait_for 600 "all is counted" counted
-truth months "$WORK/seed" "$WORK/out/months" "$told"
-fetch "?department=R76&period=$told" page
-households=$(sed -n "s/^$told,\([0-9]*\),.*/\1/p" "$WORK/out/months")
+say "the coordinator: each month and year of the region, and what is in stock"
+fetch 'months.csv?department=R76' months
+truth months "$WORK/seed" "$WORK/out/months" "$last"
+fetch 'years.csv?department=R76' years
+truth years "$WORK/seed" "$WORK/out/years"
+fetch "?department=R76&period=$year" page
+households=$(sed -n "s/^$year,\([0-9]*\),.*/\1/p" "$WORK/out/years")
 says " $households à des ménages modestes"
 trac occitanie workshops --json | /usr/bin/python3 -c '
 import json, sys
@@ -62,11 +65,6 @@ truth = json.load(open(sys.argv[1]))
 for i, w in enumerate(sorted(json.load(sys.stdin)["workshops"], key=lambda w: int(w["name"][4:]))):
     assert w["ready"] == truth.get(f"ready {i}", 0) == sum(w["stock"].values()), w
 ' "$WORK/seed/truth.json" || fail "not what is in stock"
-
-enter_web occitanie
-curl -sL -b "$WORK/jar" "$site/region?lang=en" >"$WORK/out/page"
-ready=$(tr -d '{}" ' <"$WORK/seed/truth.json" | tr , '\n' | awk -F: '/^ready/ { n += $2 } END { print n }')
-says "Ready to be given $ready counting only the $shops workshops"
 
 say "the data officer: a quarter of each département"
 fetch "departments.csv?department=R76&period=$quarter" places
@@ -82,7 +80,7 @@ trac occitanie indicators --publish "$WORK/occitanie/publication" >/dev/null
 fetch data/ page
 says "Publication signée Hub Occitanie, le "
 fetch data/indicateurs.csv published
-truth published "$WORK/seed" "$WORK/out/published"
+truth published "$WORK/seed" "$WORK/out/published" "$last"
 fetch data/schema.json schema
 tests/lib/schema.py "$WORK/out/schema" "$WORK/out/published" || fail "the schema or the file is wrong"
 curl -sf -D "$WORK/out/head" "$world/data/indicateurs.csv" -o "$WORK/out/again"
@@ -91,29 +89,23 @@ grep -qi '^access-control-allow-origin: \*' "$WORK/out/head" || fail "other site
 
 if [ "$pictures" ]; then
 	NPM=$PWD/$BUILD/npm KEEP=$pictures ADDRESS=$world \
-		PATHS="/ /?department=R76 /?department=R76&period=$told /?department=82 /?period=$quarter /data/" \
+		PATHS="/ /?department=R76 /?department=R76&period=$year /?department=82 /?period=$quarter /data/" \
 		node tests/lib/public_body.mjs
 fi
 
-say "the 10th has passed: a return lowers a published count by one, whoever had the device"
-for name in occitanie authority shop0; do stop $name; done
-days=$(((($(date -d "$(date +%Y-%m-11) +2 months" +%s) - $(date +%s)) / 86400) + 1))
-export LATE_S=$((days * 86400))
-for name in authority occitanie shop0; do start $name env "LD_PRELOAD=$LATE"; done
-wait_for 20 "HTTP is up again" addresses
-published() { private_sql "$1" "SELECT value FROM facts WHERE name = 'households-published'"; }
-wait_for 30 "the households are kept" prints ' R\?[0-9AB]* ' published occitanie
-fetch 'months.csv?department=R76' kept
+say "a return lowers a published count by one, whoever had the device"
+published() { private_sql "$1" "SELECT value FROM facts WHERE name = 'households-years'"; }
+fetch 'years.csv?department=R76' kept
 given=$({
 	grep -m 3 '"made_available".*"low_income"' "$WORK/seed/0"
 	awk '/"made_available"/ && !/"low_income"/ && n++ < 2' "$WORK/seed/0"
 } | sed 's/.*"serial": "\([^"]*\)".*/\1/')
 for serial in $given; do
-	LD_PRELOAD=$LATE trac shop0 record --quiet returned serial="$serial" maker=HP \
-		reason=delivery_error
+	trac shop0 record --quiet returned serial="$serial" maker=HP reason=delivery_error
 done
 same() { cmp -s <(cut -d, -f"$1" "$WORK/out/kept") <(cut -d, -f"$1" "$WORK/out/now"); }
-moved() { fetch 'months.csv?department=R76' now && ! same 11; }
+moved() { fetch 'years.csv?department=R76' now && ! same 11; }
+# A page keeps figures a hundred times as long as it waited for them, and ten minutes at most.
 wait_for 600 "the devices given are fewer" moved
 others() { awk -F, '$2 + 0 > 0 { print $1, $11 - $2 }' "$WORK/out/$1"; }
 cmp <(others kept) <(others now) || fail "a return reveals the situation of its household"
@@ -121,7 +113,7 @@ fetch '?department=R76' page
 says "Ateliers sans enregistrement depuis plus de 31 jours"
 
 say "a hub that is restored tells no other numbers than before"
-LD_PRELOAD=$LATE trac occitanie backup "$WORK/saved" --quiet
+trac occitanie backup "$WORK/saved" --quiet
 "$BIN/trac" --home "$WORK/restored" restore --from "$WORK/saved" --keys "$WORK/occitanie/keys" >/dev/null
 cmp <(published occitanie) <(published restored) || fail "what was told is lost"
 check_all

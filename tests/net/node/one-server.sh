@@ -115,6 +115,7 @@ wait_for 60 "the hub has cosigned" json_matches \
 rm "$WORK"/proof/*
 trac alpha proof --donor 552081317 --year 2025 -o "$WORK/proof" --quiet
 says "Cosigned:    lille" trac alpha verify "$WORK"/proof/*.pdf
+for node in alpha beta; do exits 0 trac $node indicators send --yes; done
 wait_for 60 "the hub counts the households" counts_households lille 6
 counts_households authority 6 || fail "the server counts them differently now"
 check_all

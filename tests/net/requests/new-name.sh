@@ -14,7 +14,7 @@ cd "$(dirname "$0")/../../.."
 start_workshop
 ready alpha laptop 5CG3000AAA 5CG3001AAA 5CG3002AAA 5CG3003AAA
 met=$(ask alpha device_type=laptop "person=Nadia Benali" contact=0611111111)
-open=$(ask alpha device_type=laptop "person=BENALI Nadia" contact=0622222222)
+open=$(ask alpha device_type=laptop "person=BENALI Nadia" contact=0622222222 confirm=repeated)
 other=$(ask alpha device_type=laptop "person=Karim Benali")
 give alpha 5CG3000AAA final_user "need=$met" "person=Nadia Benali" >/dev/null
 trac alpha record -q reserved serial=5CG3001AAA "need=$open"

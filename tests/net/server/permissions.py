@@ -146,7 +146,7 @@ def leave_in_journal(node, serial):
     node.catch_up()
     check_answered(node.client.ask(request('append', [1, stocked(serial)])))
     node.catch_up()
-    assert is_in_journal(node, serial), 'the journal was committed without a request'
+    assert is_in_journal(node, serial), f'the journal was committed without a request: {serial}'
 
 
 def observe_local(role, name):
