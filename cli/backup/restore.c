@@ -64,7 +64,7 @@ static int restore_from_keys(struct context *c, const struct arguments *a,
 				 "the keys, and run: %s",
 				 given(a, "keys"),
 				 shell_command("trac restore --from %s --keys KEYS", given(a, "keys")).text);
-	if (a->count == 0)
+	if (a->count == 0 || strchr(a->operand[0], '/'))
 		return fault_set(f, FAULT_USAGE, "nothing to restore from. For a backup, use "
 						 "--from DIR. For encrypted keys, use --keys "
 						 "FILE. For unencrypted keys, use --keys "

@@ -107,7 +107,7 @@ static bool propose_words(struct context *c, const char *query)
 	if (words.found.n_value == 1)
 		propose(c, words.found.value[0]);
 	else if (words.found.n_value)
-		print_list(c, _("Devices whose maker, model, system, donor or lot matches this text: %s\n"),
+		print_list(c, _("Devices whose maker, model, system, donor, lot or shelf matches this text: %s\n"),
 			      &words.found);
 	return words.found.n_value > 0;
 }
@@ -230,8 +230,8 @@ static bool print_words(struct context *c, const char *text, bool above)
 		fputc('\n', c->out);
 	if (!c->quiet)
 		fprintf(c->out, dngettext("trac", "%zu device matches by maker, model, system, "
-						  "donor or lot:\n",
-					  "%zu devices match by maker, model, system, donor or lot:\n",
+						  "donor, lot or shelf:\n",
+					  "%zu devices match by maker, model, system, donor, lot or shelf:\n",
 					  s.found.n_value), s.found.n_value);
 	print_values(c, &s.found);
 	if (s.found.more && !c->quiet)
@@ -440,10 +440,10 @@ const struct verb verb_search = {
 		     "Z and 2. If there are at most 20 matches, each is shown with its device. A "
 		     "similar\n"
 		     "identifier is only a suggestion, and is never treated as the same device.\n"
-		     "Devices whose maker, model, system, donor or lot matches TEXT are listed next, "
-		     "unless TEXT is one\n"
-		     "word with a digit and begins an identifier. That search uses only the events "
-		     "on this node.\n"
+		     "Devices whose maker, model, system, donor, lot or shelf matches TEXT are listed next, "
+		     "unless TEXT\n"
+		     "is one word with a digit and begins an identifier. That search uses only this "
+		     "node's events.\n"
 		     "With the scope \"own\", a TEXT that looks like an identifier is also sent to "
 		     "a hub.\n\n"
 		     "Example:\n"

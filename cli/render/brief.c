@@ -209,7 +209,7 @@ static void print_lacks(const struct brief *b, const struct life *l, const struc
 			write_format(
 				&commands, _("  %s  # passed, or failed=keyboard,battery\n"),
 				shell_command(_("trac record tested %s OUTCOME"), number).text);
-		else if (number && k->tag == TRAC__EVENT__BODY_REPAIRED && life_is_broken(l))
+		else if (number && k->tag == TRAC__EVENT__BODY_REPAIRED && life_defects(l))
 			write_repairs(l, number, &commands);
 		else if (number && works[i].action)
 			write_format(&commands, "  %s\n",

@@ -247,9 +247,13 @@ void dashboard_chart(const struct dashboard *d)
 	c->page = p;
 	choose_months(c, d);
 	choose_scale(c);
+	const unsigned end = c->first + c->months - 1;
 	html_write(p, "<section class=\"card\">\n<header><h2>%s, %s</h2>\n",
 		   say(p, "Appareils remis par mois", "Devices given by month"),
-		   period_phrase(p, c->first, c->first + c->months - 1, period));
+		   period_phrase(p, c->first,
+				 end < c->counts.now || c->first > c->counts.now ? end
+										 : c->counts.now,
+				 period));
 	write_legend(c);
 	html_write(p, "</header>\n");
 	draw_chart(c);

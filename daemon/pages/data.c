@@ -23,13 +23,13 @@ struct file {
 };
 
 static void write_files(const struct page *p, const char *folder, const struct file *file,
-			size_t count)
+			size_t count, const char *query)
 {
 	html_write(p, "<ul class=\"rows\">\n");
 	for (size_t i = 0; i < count; i++)
-		html_write(p, "<li><span class=\"tile\"%s></span><p><a href=\"%s%s%s\">%s</a> "
+		html_write(p, "<li><span class=\"tile\"%s></span><p><a href=\"%s%s%s%s\">%s</a> "
 			   "<small>%s</small></p></li>\n", file[i].icon, p->root, folder,
-			   file[i].name, say(p, file[i].french, file[i].english), file[i].name);
+			   file[i].name, query, say(p, file[i].french, file[i].english), file[i].name);
 	html_write(p, "</ul>\n</section>\n");
 }
 
@@ -73,7 +73,7 @@ static void write_publication(const struct page *p, const struct facts_open *d)
 		html_write(p, "<a href=\"%sverify%s\">%s</a>", p->root, page_lang(p, lang),
 			   say(p, "Vérifier la signature", "Verify the signature"));
 	html_write(p, "</p>\n");
-	write_files(p, "data/", file, sizeof file / sizeof *file);
+	write_files(p, "data/", file, sizeof file / sizeof *file, "");
 }
 
 static void write_live(const struct page *p)
@@ -92,7 +92,7 @@ static void write_live(const struct page *p)
 		       "These URLs accept the parameters <code>period</code> "
 		       "(2026, 2026-T1, 2026-03 or 2026-03/2026-08) and "
 		       "<code>department</code> (31, or R76 for a region)."));
-	write_files(p, "", file, sizeof file / sizeof *file);
+	write_files(p, "", file, sizeof file / sizeof *file, p->french ? "?lang=fr" : "");
 }
 
 static void write_licence(const struct page *p, const struct facts_open *d)

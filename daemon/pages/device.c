@@ -52,16 +52,6 @@ static const char *word_at(const struct page *p, const struct word *list, size_t
 
 /* --- the answer --- */
 
-/* A false "erased" is the worst that a page can say: one disk in doubt is enough to say nothing. */
-static bool is_erased(const struct facts_device *d)
-{
-	for (unsigned i = 0; i < d->disks; i++) {
-		if (d->disk[i].data == DISK_LEFT || d->disk[i].doubted)
-			return false;
-	}
-	return d->erased == FACTS_YES;
-}
-
 static bool is_gone(const struct facts_device *d)
 {
 	return d->stage == STAGE_LOST || d->stage == STAGE_STOLEN || d->stage == STAGE_ENDED;
@@ -69,7 +59,7 @@ static bool is_gone(const struct facts_device *d)
 
 static bool is_refurbished(const struct facts_device *d)
 {
-	return !is_gone(d) && d->refurbished_ms && d->refurbished == FACTS_YES && is_erased(d);
+	return !is_gone(d) && d->refurbished_ms && d->refurbished == FACTS_YES && d->is_erased;
 }
 
 static const char *headline(const struct page *p, const struct facts_device *d)
@@ -112,7 +102,7 @@ static const char *headline(const struct page *p, const struct facts_device *d)
 static void write_explanation(const struct page *p, const struct facts_device *d)
 {
 	char time[NUMBER_ROOM], place[64];
-	if (d->stage == STAGE_READY || d->stage == STAGE_MOVING) {
+	if ((d->stage == STAGE_READY || d->stage == STAGE_MOVING) && !d->given_ms) {
 		html_write(p, " %s", say(p, "Il n'a encore été remis à personne.",
 					 "It has not been handed over to anybody."));
 	} else if (d->stage == STAGE_WORKSHOP && !d->refurbished_ms) {
@@ -191,7 +181,7 @@ static void write_disk(const struct page *p, const struct facts_disk *k)
 
 static void write_data(const struct page *p, const struct facts_device *d)
 {
-	if (is_erased(d))
+	if (d->is_erased)
 		answer_begin(p, "ok", ICON("shield-fill-check"),
 			     say(p, "Sans anciennes données, selon l'atelier",
 				 "No previous data, according to the workshop"));
@@ -207,7 +197,7 @@ static void write_data(const struct page *p, const struct facts_device *d)
 			   say(p, "Cette page ne couvre que les disques qu'elle énumère.",
 			       "This page covers only the disks that it lists."));
 	else
-		html_write(p, "%s", is_erased(d) ?
+		html_write(p, "%s", d->is_erased ?
 			   say(p, "D'après l'atelier, aucun disque de l'ancien propriétaire ne s'y trouve.",
 			       "According to the workshop, it contains no disk from its previous owner.") :
 			   say(p, "Aucun effacement n'est prouvé.", "There is no proof of erasure."));
@@ -283,7 +273,7 @@ static void write_warranty(const struct page *p, const struct facts_device *d)
 
 static void write_advice(const struct page *p, const struct facts_device *d)
 {
-	if (!is_erased(d) && d->stage == STAGE_GIVEN)
+	if (!d->is_erased && d->stage == STAGE_GIVEN)
 		html_write(p, "<div class=\"note risk\"><p>%s</p></div>\n",
 			   say(p, "Des fichiers de l'ancien propriétaire sont peut-être encore sur un disque. Vos "
 			       "propres fichiers ne risquent rien. N'ouvrez pas ces fichiers, et demandez à "
@@ -293,34 +283,52 @@ static void write_advice(const struct page *p, const struct facts_device *d)
 			       "proof that it did."));
 }
 
-/* day_ms 0: the day is not known. */
-static void write_step(const struct page *p, bool is_done, int64_t day_ms, const char *done,
-		       const char *missing)
+static const char *name_reached(const struct page *p, const struct facts_device *d, unsigned i)
 {
-	char day[NUMBER_ROOM];
-	html_write(p, "<li%s>%s", is_done ? " class=\"ok\"" : "", is_done ? done : missing);
-	if (is_done && day_ms)
-		html_write(p, " <small>%s</small>", html_day_short(p, day_ms, day));
-	html_write(p, "</li>\n");
+	static const struct word names[] = {
+		[MILESTONE_RECEIVED] = { "Reçu", "Received" },
+		[MILESTONE_RETURNED] = { "Revenu", "Returned" },
+		[MILESTONE_WIPED] = { "Effacé", "Erased" },
+		[MILESTONE_REPAIRED] = { "Réparé", "Repaired" },
+		[MILESTONE_TESTED] = { "Testé", "Tested" },
+		[MILESTONE_READY] = { "Prêt", "Ready" },
+		[MILESTONE_HANDED_OVER] = { "Remis", "Handed over" },
+		[MILESTONE_LEFT] = { "Parti", "Left" },
+		[MILESTONE_HANDED_BACK] = { "Rendu", "Handed back" },
+	};
+	const unsigned kind = d->milestone[i].kind;
+	bool is_last = true;
+	for (unsigned k = i + 1; k < d->milestones; k++)
+		is_last &= d->milestone[k].kind != kind;
+	if (kind == MILESTONE_TESTED && is_last && d->works == FACTS_UNKNOWN)
+		return say(p, "Testé en partie", "Partly tested");
+	return WORD(p, names, kind);
 }
 
 static void write_steps(const struct page *p, const struct facts_device *d)
 {
-	int64_t erased_ms = 0;
-	for (unsigned i = 0; i < d->disks; i++)
-		erased_ms = d->disk[i].day_ms > erased_ms ? d->disk[i].day_ms : erased_ms;
+	static const struct word awaited[] = {
+		[MILESTONE_RECEIVED] = { "Pas reçu", "Not received" },
+		[MILESTONE_RETURNED] = { "Pas reçu", "Not received" },
+		[MILESTONE_WIPED] = { "À effacer", "To wipe" },
+		[MILESTONE_REPAIRED] = { "À réparer", "To repair" },
+		[MILESTONE_TESTED] = { "À tester", "To test" },
+		[MILESTONE_READY] = { "À déclarer", "To declare" },
+		[MILESTONE_HANDED_OVER] = { "À remettre", "To hand over" },
+		[MILESTONE_LEFT] = { "À remettre", "To hand over" },
+		[MILESTONE_HANDED_BACK] = { "À rendre", "To hand back" },
+	};
+	char day[NUMBER_ROOM];
 	html_card(p, say(p, "Son parcours", "History"));
 	html_write(p, "<ol class=\"steps\">\n");
-	write_step(p, true, d->collected_ms, say(p, "Collecté", "Collected"), "");
-	write_step(p, is_erased(d), erased_ms, say(p, "Effacé", "Erased"),
-		   say(p, "Aucun effacement prouvé", "No proved wipe"));
-	write_step(p, d->tested && d->works != FACTS_UNKNOWN, d->tested_ms,
-		   say(p, "Testé", "Tested"),
-		   d->tested ? say(p, "Testé en partie", "Partly tested") : say(p, "À tester", "Not tested"));
-	write_step(p, d->refurbished_ms, d->refurbished_ms, say(p, "Prêt", "Ready"),
-		   say(p, "Pas prêt", "Not ready"));
-	write_step(p, d->given_ms, d->given_ms, say(p, "Remis", "Given"),
-		   say(p, "Pas remis", "Not given"));
+	for (unsigned i = 0; i < d->milestones; i++) {
+		const struct facts_milestone *m = &d->milestone[i];
+		if (m->day_ms)
+			html_write(p, "<li class=\"ok\">%s <small>%s</small></li>\n",
+				   name_reached(p, d, i), html_day_short(p, m->day_ms, day));
+		else
+			html_write(p, "<li>%s</li>\n", WORD(p, awaited, m->kind));
+	}
 	html_write(p, "</ol>\n</section>\n");
 }
 
@@ -501,7 +509,7 @@ static void write_product(const struct page *p, const char *code, const char *ti
 	if (is_refurbished(d))
 		html_write(p, ",\n\"itemCondition\": \"https://schema.org/RefurbishedCondition\"");
 	html_write(p, ",\n\"additionalProperty\": [");
-	write_property(p, "dataErased", is_erased(d) ? "true" : "false");
+	write_property(p, "dataErased", d->is_erased ? "true" : "false");
 	write_number(p, "functionsTested", d->tested);
 	write_number(p, "functionsFaulty", d->broken);
 	if (d->warranty_months)

@@ -226,7 +226,11 @@ void facts_device_write(const struct facts_device *d, struct buffer *out)
 	write_text(out, d->model);
 	write_u64(out, (uint64_t)d->made_ms);
 	write_u8(out, (uint8_t)d->stage);
-	write_u64(out, (uint64_t)d->collected_ms);
+	write_u8(out, d->milestones);
+	for (unsigned i = 0; i < d->milestones; i++) {
+		write_u8(out, d->milestone[i].kind);
+		write_u64(out, (uint64_t)d->milestone[i].day_ms);
+	}
 	write_u64(out, (uint64_t)d->moved_ms);
 	write_u8(out, (uint8_t)d->refurbished);
 	write_u64(out, (uint64_t)d->refurbished_ms);
@@ -248,7 +252,7 @@ void facts_device_write(const struct facts_device *d, struct buffer *out)
 	write_text(out, d->system);
 	write_text(out, d->grade);
 	write_u8(out, d->battery);
-	write_u8(out, (uint8_t)d->erased);
+	write_u8(out, d->is_erased);
 	write_u8(out, d->disks);
 	for (unsigned i = 0; i < d->disks; i++)
 		write_disk(out, &d->disk[i]);
@@ -272,7 +276,13 @@ int facts_device_read(struct span bytes, struct facts_device *d)
 	read_text(&in, d->model, sizeof d->model);
 	d->made_ms = (int64_t)read_u64(&in);
 	d->stage = read_u8(&in);
-	d->collected_ms = (int64_t)read_u64(&in);
+	d->milestones = read_u8(&in);
+	if (d->milestones > MILESTONES_MAX)
+		return -1;
+	for (unsigned i = 0; i < d->milestones; i++) {
+		d->milestone[i].kind = read_u8(&in) % MILESTONE_KINDS;
+		d->milestone[i].day_ms = (int64_t)read_u64(&in);
+	}
 	d->moved_ms = (int64_t)read_u64(&in);
 	d->refurbished = read_u8(&in);
 	d->refurbished_ms = (int64_t)read_u64(&in);
@@ -294,7 +304,7 @@ int facts_device_read(struct span bytes, struct facts_device *d)
 	read_text(&in, d->system, sizeof d->system);
 	read_text(&in, d->grade, sizeof d->grade);
 	d->battery = read_u8(&in);
-	d->erased = read_u8(&in);
+	d->is_erased = read_u8(&in) != 0;
 	d->disks = read_u8(&in);
 	if (d->disks > FACTS_DISKS_MAX)
 		return -1;

@@ -11,6 +11,7 @@
 
 #include "proto/base/bytes.h"
 #include "proto/base/limits.h"
+#include "proto/device/device.h"
 #include "proto/publication/publication.h"
 
 /* What tracd-http asks for: these words as the path of IPC_HTTP_ASK, which no URL begins with. */
@@ -143,6 +144,11 @@ struct facts_disk {
 	uint64_t capacity_bytes;       /* 0: unknown */
 };
 
+struct facts_milestone {
+	uint8_t kind;   /* enum milestone_kind */
+	int64_t day_ms; /* in civil time; 0 if the device has not reached it */
+};
+
 struct facts_device {
 	enum facts_found found;
 	bool own;                      /* by the logs that concern this workshop; hubs know more */
@@ -150,7 +156,8 @@ struct facts_device {
 	char model[TEXT_MAX + 1];      /* maker and model; "": not recorded */
 	int64_t made_ms;               /* when this was collected, in UTC */
 	enum facts_stage stage;
-	int64_t collected_ms;          /* when it entered the network, in civil time; 0: unknown */
+	uint8_t milestones;
+	struct facts_milestone milestone[MILESTONES_MAX];
 	int64_t moved_ms;              /* when it left for another workshop; 0: it did not */
 	enum facts_truth refurbished;  /* may be called so */
 	int64_t refurbished_ms;        /* when it was declared, in civil time; 0: it was not */
@@ -159,7 +166,7 @@ struct facts_device {
 	char contact[NOTICE_MAX + 1];  /* whom to ask there, as it says itself; "": it does not */
 	bool has_closed;               /* that workshop has left the network */
 	int64_t given_ms;              /* when it was made available; 0: it was not */
-	/* When its user got it back from a repair; 0: no. All else is as it was first given. */
+	/* When its user got it back from a repair, or 0. The verdicts are those of its hand-over. */
 	int64_t repaired_ms;
 	uint16_t warranty_months;      /* 0: none is recorded */
 	uint8_t tested, broken;        /* functions in their last test, and those that failed */
@@ -170,7 +177,7 @@ struct facts_device {
 	uint64_t memory_bytes;
 	char cpu[TEXT_MAX + 1], system[TEXT_MAX + 1], grade[2];
 	uint8_t battery;               /* percent of its first capacity */
-	enum facts_truth erased;       /* no data of an earlier owner are left */
+	bool is_erased;                /* no data of an earlier owner are left */
 	uint8_t disks;
 	struct facts_disk disk[FACTS_DISKS_MAX];
 	/* the proof: lines that are signed and proved, and those that are not, by reason */

@@ -60,7 +60,6 @@ struct list {
 	struct txn *txn;
 	const Trac__StockRequest *asked;
 	struct private_db *db;
-	char shelf[NAME_FOLDED_SIZE];
 	struct names lots, donors;
 	const char *wanted_fact[DEVICE_FACTS_MAX]; /* for each of device_facts; NULL: any value */
 	struct held_key after;
@@ -283,20 +282,14 @@ static bool has_name(const struct names *n, uint64_t hash)
 	return !n->count;
 }
 
-static bool is_asked_shelf(const struct list *w, const char *shelf)
+static void read_fact(struct list *w, const struct held *h, const struct device_fact *fact,
+		      char value[TEXT_MAX + 1])
 {
-	char folded[NAME_FOLDED_SIZE];
-	name_fold(shelf, folded);
-	return *shelf && strcmp(folded, w->shelf) == 0;
-}
-
-static bool fact_matches(struct list *w, const struct held *h, unsigned index)
-{
-	const struct device_fact *fact = &device_facts[index];
-	char value[TEXT_MAX + 1] = "";
+	const uint64_t stored = h->fact[fact - device_facts];
+	*value = '\0';
 	if (fact->number) {
-		device_fact_format(fact, h->fact[index], value);
-	} else if (h->fact[index]) {
+		device_fact_format(fact, stored, value);
+	} else if (stored) {
 		if (++w->filtered_events > FILTERED_EVENTS_MAX)
 			fault_set(
 				&w->fault, FAULT_LIMIT,
@@ -306,7 +299,40 @@ static bool fact_matches(struct list *w, const struct held *h, unsigned index)
 			fact->text(e, value);
 		unpack_free(e);
 	}
-	return device_fact_matches(fact, value, w->wanted_fact[index]);
+}
+
+static bool fact_matches(struct list *w, const struct held *h, unsigned index)
+{
+	char value[TEXT_MAX + 1];
+	read_fact(w, h, &device_facts[index], value);
+	return device_fact_matches(&device_facts[index], value, w->wanted_fact[index]);
+}
+
+static bool has_word(struct list *w, const struct held *h, const char *word)
+{
+	char value[TEXT_MAX + 1];
+	if (device_fact_matches(device_fact_named("model"), h->model, word))
+		return true;
+	for (const struct device_fact *fact = device_facts; fact->name; fact++) {
+		if (!(fact->uses & FACT_IN_SEARCH))
+			continue;
+		read_fact(w, h, fact, value);
+		if (device_fact_matches(fact, value, word))
+			return true;
+	}
+	const struct placement p = read_placement(w, h);
+	return shelf_is_same(p.shelf, word);
+}
+
+static bool words_match(struct list *w, const struct held *h)
+{
+	char words[TEXT_MAX + 1], *rest = NULL;
+	snprintf(words, sizeof words, "%s", w->asked->words ? w->asked->words : "");
+	for (char *word = strtok_r(words, " ", &rest); word; word = strtok_r(NULL, " ", &rest)) {
+		if (!has_word(w, h, word))
+			return false;
+	}
+	return true;
 }
 
 static bool facts_match(struct list *w, const struct held *h)
@@ -322,14 +348,14 @@ static bool device_matches(struct list *w, const struct held *h)
 {
 	if (!class_matches(w, h) || !is_in_period(w->asked, h) || !has_name(&w->lots, h->lot_hash)
 	    || !(has_name(&w->donors, h->donor_hash) || has_name(&w->donors, h->company_hash))
-	    || !facts_match(w, h))
+	    || !facts_match(w, h) || !words_match(w, h))
 		return false;
 	if (w->asked->view == VIEW(INCOMPLETE))
 		return read_fne_gaps(w, h) != 0;
 	if (!w->asked->shelf)
 		return true;
 	const struct placement p = read_placement(w, h);
-	return is_asked_shelf(w, p.shelf);
+	return shelf_is_same(w->asked->shelf, p.shelf);
 }
 
 /* --- order --- */
@@ -565,7 +591,7 @@ static bool needs_identifier(const Trac__StockRequest *q)
 static bool needs_scan(const struct list *w, const struct held *class)
 {
 	const Trac__StockRequest *q = w->asked;
-	if (q->n_fact || q->view == VIEW(INCOMPLETE)
+	if (q->n_fact || q->words || q->view == VIEW(INCOMPLETE)
 	    || (class->class.way == WAY(UNKNOWN) && !q->codes))
 		return true;
 	if (has_period(q))
@@ -641,7 +667,8 @@ static void take_shelf(void *ctx, const char *shelf)
 {
 	struct list *w = ctx;
 	if (w->fault.code
-	    || !(w->asked->shelf ? is_asked_shelf(w, shelf) : may_be_in_part(w, shelf)))
+	    || !(w->asked->shelf ? shelf_is_same(w->asked->shelf, shelf)
+				 : may_be_in_part(w, shelf)))
 		return;
 	w->shelf_read = shelf;
 	placements_each_ever_on(w->db, shelf, take_placed, w, &w->fault);
@@ -687,7 +714,7 @@ static void choose_devices(struct list *w)
 		scan_names(w, HELD_BY_DONOR, w->donors.company, w->donors.count);
 	else
 		held_each_class(w->txn, take_class, w);
-	if (q->lot || q->n_donor || q->n_fact || !needs_identifier(q) || has_period(q)
+	if (q->lot || q->n_donor || q->n_fact || q->words || !needs_identifier(q) || has_period(q)
 	    || w->wanted * w->wanted <= w->keep * w->total)
 		return;
 	if (!q->shelf && q->order == ORDER(SERIAL)) {
@@ -934,7 +961,6 @@ static int read_request(struct list *w)
 	w->most = q->most > w->listed ? q->most - w->listed : 0;
 	w->most = w->most < PART_MAX ? w->most : PART_MAX;
 	w->keep = w->skip + w->most + 1;
-	name_fold(q->shelf ? q->shelf : "", w->shelf);
 	if (q->lot)
 		add_name(w, &w->lots, q->lot);
 	for (size_t i = 0; i < q->n_donor; i++)

@@ -130,26 +130,6 @@ static enum facts_truth truth_of(enum truth t)
 	return t == TRUE_ ? FACTS_YES : t == FALSE_ ? FACTS_NO : FACTS_UNKNOWN;
 }
 
-/* The maker of an arrival is stored with the serial number. */
-static void take_model(const struct life *l, struct facts_device *out)
-{
-	const struct life_input *named = life_identified(l);
-	const char *brand = NULL, *model = NULL;
-	if (named)
-		event_model(named->event, &brand, &model);
-	for (const struct life_line *line = l->line; !brand && line < l->line + l->line_count;
-	     line++) {
-		const Trac__Event *e = line->input->event;
-		for (size_t i = 0; line_counts(line) && !brand && i < e->n_device; i++)
-			brand = e->device[i]->kind == TRAC__IDENTIFIER_KIND__SERIAL
-					? e->device[i]->maker
-					: NULL;
-	}
-	/* A text that stays at its workshop is only a code here. */
-	model_name(brand && alias_is(brand) ? NULL : brand, model && alias_is(model) ? NULL : model,
-		   out->model);
-}
-
 static void take_tests(const Trac__Tested *t, struct facts_device *out)
 {
 	out->tested = out->broken = 0;
@@ -214,7 +194,7 @@ static void take_stages(const struct server *self, const struct opened_bundle *b
 	const struct life_line *declared = life_find_last(l, ANY_CYCLE,
 							  EVENT_KIND(REFURBISHED_DECLARED));
 	const struct life_line *contact = later(later(declared, sent), given);
-	take_model(l, out);
+	life_model_name(l, out->model);
 	if (tested) {
 		take_tests(tested->input->event->tested, out);
 		out->tested_ms = civil_ms(tested->input->event);
@@ -233,45 +213,58 @@ static void take_stages(const struct server *self, const struct opened_bundle *b
 
 /* --- disks --- */
 
-/* by: the erasure by which it has no data; it may have been in another device. NULL: it has. */
+/* `by` is the event that has removed the data, or NULL. */
 static void take_disk(Trac__MediumType type, uint64_t capacity, enum data_state data,
 		      const struct life_line *by, struct facts_device *out)
 {
+	if (out->disks == FACTS_DISKS_MAX)
+		return;
 	struct facts_disk *k = &out->disk[out->disks++];
 	const Trac__Event *e = by ? by->input->event : NULL;
 	*k = (struct facts_disk){
 		.type = (uint8_t)type,
 		.capacity_bytes = capacity,
-		.data = data == DATA_ERASED      ? DISK_ERASED
-			: data == DATA_DESTROYED ? DISK_DESTROYED
-						 : DISK_LEFT,
+		.data = data == DATA_ERASED || data == DATA_DOUBTED ? DISK_ERASED
+			: data == DATA_DESTROYED                    ? DISK_DESTROYED
+								    : DISK_LEFT,
+		.doubted = data == DATA_DOUBTED,
 	};
 	if (!e)
 		return;
 	k->day_ms = civil_ms(e);
-	k->doubted = disk_data(data, by) == DATA_DOUBTED;
 	if (e->body_case != TRAC__EVENT__BODY_DATA_ERASED)
 		return;
 	k->technique = (uint8_t)e->data_erased->technique;
 	k->verified = erasure_is_verified(e->data_erased);
 }
 
-static void take_disks(const struct folded *d, unsigned life, struct facts_device *out)
+static void take_disks(const struct life *l, struct facts_device *out)
 {
-	const struct parts *all = &d->history.parts;
-	for (unsigned i = 0; i < all->count && out->disks < FACTS_DISKS_MAX; i++) {
-		const struct part_life *part = &all->part[i];
-		const struct stay *s = part->stay_count ? &part->stay[part->stay_count - 1] : NULL;
-		const bool is_here = s && !s->to && s->device == (int)life;
-
-		if (part->component == TRAC__COMPONENT__DISK && is_here)
-			take_disk(part->medium_type, part->capacity_bytes, s->data, s->by, out);
+	out->is_erased = !device_may_hold_data(l->data, l->type);
+	for (const struct disk_entry *k = l->disk; k < l->disk + l->disk_count; k++) {
+		if (k->place <= DISK_DISPLACED)
+			take_disk(k->type, k->capacity_bytes, k->data, k->by, out);
 	}
-	for (unsigned i = 0; i < all->unnamed_count && out->disks < FACTS_DISKS_MAX; i++) {
-		const struct unnamed *u = &all->unnamed[i];
+}
 
-		if (u->device == life)
-			take_disk(u->type, u->capacity_bytes, u->data, u->by, out);
+static void take_disks_of_hand_over(const struct judged *j, struct facts_device *out)
+{
+	struct media_facts media;
+	media_find(j, &media);
+	for (const struct medium_fact *m = media.item; m < media.item + media.count; m++) {
+		const struct part_life *part = m->said ? parts_find(j->parts, m->said) : NULL;
+		take_disk(m->type, part ? part->capacity_bytes : 0,
+			  disk_data(m->disk->data, m->disk->by), m->disk->by, out);
+	}
+}
+
+static void take_milestones(struct milestones p, struct facts_device *out)
+{
+	for (const struct milestone *m = p.milestone; m < p.milestone + p.count; m++) {
+		if (m->at || !p.has_left)
+			out->milestone[out->milestones++] = (struct facts_milestone){
+				(uint8_t)m->kind, m->at ? civil_ms(m->at->event) : 0
+			};
 	}
 }
 
@@ -318,24 +311,32 @@ static void take_life(const struct server *self, const struct folded *d, unsigne
 		     : is_ready           ? STAGE_READY
 					  : stage_of(l, lost ? lost->input->event : NULL);
 	take_stages(self, &d->bundle, l, out);
+	take_milestones(life_milestones(l, &d->history.parts), out);
+	const struct judged j = { .lives = &d->history.lives,
+				  .parts = &d->history.parts,
+				  .life = l,
+				  .cycle = l->cycle_count - 1,
+				  .hand_over = life_continued_hand_over(l),
+				  .as_handed_over = true };
 	if (l->cycle_count > 0)
-		cycle_judge(&d->history.lives, &d->history.parts, life, l->cycle_count - 1, NULL,
-			    &truth);
-	const int collected = l->cycle_count ? l->cycle[l->cycle_count - 1].collected_at : -1;
-	out->collected_ms = collected < 0 ? 0 : civil_ms(l->line[collected].input->event);
+		cycle_judge(j.lives, j.parts, life, j.cycle, j.hand_over, &truth);
+	if (l->handed_back_at >= 0)
+		out->repaired_ms = civil_ms(l->line[l->handed_back_at].input->event);
 	out->refurbished = truth_of(life_locks(l, l->cycle_count) ? FALSE_ : truth.refurbished);
-	out->erased = truth_of(truth.erased);
 	out->works = truth_of(truth.tested);
 	const uint32_t untested =
 		l->cycle_count ? cycle_untested(&d->history.lives, life, l->cycle_count - 1) : 0;
 	list_functions(untested, true, out->untested[0]);
 	list_functions(untested, false, out->untested[1]);
 	take_parts(life_specs(&d->history.lives, &d->history.parts, life), out);
-	take_disks(d, life, out);
+	if (j.hand_over) {
+		out->is_erased = truth.left_erased == TRUE_;
+		take_disks_of_hand_over(&j, out);
+	} else {
+		take_disks(l, out);
+	}
 	take_proof(self, &d->bundle, out);
 }
-
-/* --- given back after a repair --- */
 
 /* The life that bears the code; -1: none, or several, which found tells. */
 static int life_find(const struct lives *l, const char *code, enum facts_found *found)
@@ -351,34 +352,6 @@ static int life_find(const struct lives *l, const char *code, enum facts_found *
 		life = (int)i;
 	}
 	return *found == FOUND_ONE ? life : -1;
-}
-
-/* Tells of a device as it was when its user first got it: the files on it are that user's own, and
- * the warranty does not begin anew. false: it cannot be told so. */
-static bool take_repaired(const struct server *self, const struct folded *d, const struct life *now,
-			  struct facts_device *out)
-{
-	struct folded then = { .bundle = d->bundle };
-	int life = -1, rc = 0;
-	if (now->handed_back_at < 0 || now->came_back_at <= 0)
-		return false;
-	for (unsigned i = 0; rc == 0 && i < d->history.count; i++) {
-		const struct life_line *line = life_line_of(now, &d->history.input[i]);
-		if (!line || line < &now->line[now->came_back_at])
-			rc = history_add(&then.history, &d->history.input[i]);
-	}
-	/* Its label may be newer than that, so it is found by its first event. */
-	rc = rc == 0 ? history_compute(&then.history) : rc;
-	for (unsigned i = 0; rc == 0 && i < then.history.lives.count; i++) {
-		if (then.history.lives.life[i].line->input->event == now->line->input->event)
-			life = (int)i;
-	}
-	if (life >= 0) {
-		take_life(self, &then, (unsigned)life, out);
-		out->repaired_ms = civil_ms(now->line[now->handed_back_at].input->event);
-	}
-	history_clear(&then.history);
-	return life >= 0;
 }
 
 int page_device_facts(struct server *self, const char *code, struct buffer *out, struct fault *f)
@@ -397,7 +370,7 @@ int page_device_facts(struct server *self, const char *code, struct buffer *out,
 			rc = fold(&d, f);
 		const struct lives *all = &d.history.lives;
 		const int life = rc == 0 ? life_find(all, label, &facts.found) : -1;
-		if (life >= 0 && !take_repaired(self, &d, &all->life[life], &facts))
+		if (life >= 0)
 			take_life(self, &d, (unsigned)life, &facts);
 		folded_clear(&d);
 	}

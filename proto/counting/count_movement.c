@@ -71,7 +71,16 @@ static const char *source_of(const struct life *l, const struct life_line *line,
 	return e->body_case == TRAC__EVENT__BODY_RETURNED ? PARTY_RETURN : PARTY_OTHER;
 }
 
-static const char *destination_of(const struct life_line *line)
+static bool is_cancelled(const struct life *l, const struct life_line *line)
+{
+	for (const struct hand_over *h = l->hand_over; h < l->hand_over + l->hand_over_count; h++) {
+		if (&l->line[h->line] == line)
+			return h->status == HAND_OVER_ERROR;
+	}
+	return false;
+}
+
+static const char *destination_of(const struct life *l, const struct life_line *line)
 {
 	const Trac__Event *e = line->input->event;
 	if (line->state == STATE_IN_TRANSFER || *line->holder)
@@ -88,6 +97,8 @@ static const char *destination_of(const struct life_line *line)
 		return PARTY_OTHER;
 	if (line->handed_back)
 		return PARTY_OWNER;
+	if (is_cancelled(l, line))
+		return PARTY_CANCELLED;
 	return e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER
 		       ? PARTY_USER
 		       : PARTY_ORGANISATION;
@@ -107,7 +118,7 @@ static void follow_line(const struct counting *w, struct visit *v, const struct 
 		arrive(w, v, line, at->author, PARTY_OTHER);
 	const bool was_here = *v->member;
 	if (was_here)
-		depart(w, v, at, has_stayed ? PARTY_OTHER : destination_of(line));
+		depart(w, v, at, has_stayed ? PARTY_OTHER : destination_of(w->life, line));
 	if (line_is_here(line))
 		arrive(w, v, line, line->holder, source_of(w->life, line, was_here));
 }

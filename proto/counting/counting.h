@@ -64,6 +64,7 @@ enum counter {
 #define PARTY_USER "final_user"
 #define PARTY_ORGANISATION "organisation" /* an intermediary or a public body */
 #define PARTY_OWNER "owner"               /* a hand-back after a repair */
+#define PARTY_CANCELLED "cancelled"       /* by a delivery error or a refund */
 #define PARTY_WASTE "recycling"
 #define PARTY_PARTS "parts"
 #define PARTY_LOST "lost"

@@ -71,6 +71,14 @@ const struct life_line *life_hand_over(const struct life *l, unsigned cycle)
 	return NULL;
 }
 
+const struct hand_over *life_continued_hand_over(const struct life *l)
+{
+	if (l->handed_back_at < 0 || l->has_foreign_data || !l->hand_over_count)
+		return NULL;
+	const struct hand_over *last = &l->hand_over[l->hand_over_count - 1];
+	return l->line[last->line].cycle + 1 == l->cycle_count ? last : NULL;
+}
+
 const struct life_input *life_loan(const struct life *l)
 {
 	if (l->state != STATE_DISTRIBUTED)

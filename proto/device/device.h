@@ -97,6 +97,10 @@ const struct life_input *life_identified(const struct life *l);
 void model_name(const char *brand, const char *model, char out[TEXT_MAX + 1]);
 /* The same for the brand and the model of an event. Writes "" if it has neither. */
 void event_model_name(const Trac__Event *e, char out[TEXT_MAX + 1]);
+/* Returns the brand, or else the maker of the serial number, or NULL. */
+const char *life_maker(const struct life *l);
+/* Writes the name of a device. Without a model, that is its maker. */
+void life_model_name(const struct life *l, char out[TEXT_MAX + 1]);
 /* Returns the serial number that replaced a mistyped one, or NULL. Such a correction is a link
  * whose only evidence is an identification under the right number. */
 const struct ident *life_corrected_serial(const struct life *l);
@@ -210,8 +214,42 @@ bool life_is_declared(const struct life *l);
 int component_function(Trac__Component c);
 /* Returns the functions that do not work after an event, as bits by enum Function. */
 uint32_t defects_after(uint32_t before, const Trac__Event *e);
-/* Returns true if a defect that was found in the current cycle is not repaired. */
-bool life_is_broken(const struct life *l);
+/* Returns the defects that were found in the current cycle and are not repaired, as such bits. */
+uint32_t life_defects(const struct life *l);
+
+/* --- Stages (milestones.c) --- */
+
+enum milestone_kind {
+	MILESTONE_RECEIVED,
+	MILESTONE_RETURNED,
+	MILESTONE_WIPED,
+	MILESTONE_REPAIRED,
+	MILESTONE_TESTED,
+	MILESTONE_READY,
+	MILESTONE_HANDED_OVER,
+	MILESTONE_LEFT, /* in any other way */
+	MILESTONE_HANDED_BACK,
+	MILESTONE_KINDS
+};
+
+struct milestone {
+	enum milestone_kind kind;
+	const struct life_input *at; /* NULL if the device has not reached it */
+	bool is_past;                /* It is of the stay before the device last came back. */
+};
+
+#define MILESTONES_MAX 10
+
+struct milestones {
+	bool has_left;
+	unsigned count;
+	/* Those that are reached, in the order of their events, and then the others. */
+	struct milestone milestone[MILESTONES_MAX];
+};
+
+struct milestones life_milestones(const struct life *l, const struct parts *parts);
+/* Returns the last wipe that counts for a disk in the device, or NULL if none needed one. */
+const struct life_input *life_last_wipe(const struct life *l);
 
 /* --- Departure (departure.c) --- */
 
@@ -235,6 +273,9 @@ const struct life_line *life_departure(const struct life *l, unsigned cycle, con
 /* Returns the last gift, sale, loan or rental of the cycle or of ANY_CYCLE, or NULL. Handing a
  * repaired device back to its user is none of these. */
 const struct life_line *life_hand_over(const struct life *l, unsigned cycle);
+/* If the device is back with its user after a repair, returns the hand-over that tells what data of
+ * others it holds. Returns NULL otherwise, and if the repair has added a disk with data. */
+const struct hand_over *life_continued_hand_over(const struct life *l);
 /* Returns the event by which the device is lent or rented out now, or NULL. */
 const struct life_input *life_loan(const struct life *l);
 /* Returns the shipment of a device that is in transit, or NULL. Sets *is_refused if the recipient

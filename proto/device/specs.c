@@ -7,6 +7,7 @@
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/ident/form.h"
+#include "proto/redaction/erases.h"
 
 static const struct life_input *find_last(const struct life *l,
 					  bool (*is_wanted)(const Trac__Event *e))
@@ -137,6 +138,44 @@ void model_name(const char *brand, const char *model, char out[TEXT_MAX + 1])
 		*spelled = '\0';
 	snprintf(out, TEXT_MAX + 1, "%.60s%s%s", spelled, *spelled && model && *model ? " " : "",
 		 model ? model : "");
+}
+
+/* The maker of an arrival is stored with the serial number. */
+static const char *find_maker(const struct life *l)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *e = line->input->event;
+		for (size_t i = 0; line_counts(line) && i < e->n_device; i++) {
+			if (e->device[i]->kind == TRAC__IDENTIFIER_KIND__SERIAL
+			    && e->device[i]->maker)
+				return e->device[i]->maker;
+		}
+	}
+	return NULL;
+}
+
+/* A text that stays at another workshop is only a code. */
+static const char *unless_code(const char *text)
+{
+	return text && alias_is(text) ? NULL : text;
+}
+
+const char *life_maker(const struct life *l)
+{
+	const struct life_input *named = life_identified(l);
+	const char *brand = NULL, *model;
+	if (named)
+		event_model(named->event, &brand, &model);
+	return unless_code(brand ? brand : find_maker(l));
+}
+
+void life_model_name(const struct life *l, char out[TEXT_MAX + 1])
+{
+	const struct life_input *named = life_identified(l);
+	const char *brand, *model = NULL;
+	if (named)
+		event_model(named->event, &brand, &model);
+	model_name(life_maker(l), unless_code(model), out);
 }
 
 void event_model_name(const Trac__Event *e, char out[TEXT_MAX + 1])

@@ -20,7 +20,7 @@ enum device_step life_step(const struct life *l)
 		.type = l->type,
 		.data = l->data,
 		.in_repair = life_holds_user_files(l),
-		.is_broken = life_is_broken(l),
+		.is_broken = life_defects(l) != 0,
 		.is_locked = life_locks(l, l->cycle_count) != 0,
 		.is_declared = life_is_declared(l),
 	});
@@ -82,12 +82,12 @@ uint32_t defects_after(uint32_t before, const Trac__Event *e)
 	return before | found;
 }
 
-bool life_is_broken(const struct life *l)
+uint32_t life_defects(const struct life *l)
 {
 	uint32_t defects = 0;
 	for (unsigned i = 0; i < l->line_count; i++) {
 		if (line_counts(&l->line[i]) && l->line[i].cycle + 1 == l->cycle_count)
 			defects = defects_after(defects, l->line[i].input->event);
 	}
-	return defects != 0;
+	return defects;
 }

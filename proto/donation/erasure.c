@@ -80,7 +80,7 @@ static unsigned find_disk_caveats(const struct medium_fact *m, const struct dono
 	unsigned caveats = 0;
 	if (disk->data == DATA_ERASED && !disk->verified)
 		caveats |= 1u << CAVEAT_UNVERIFIED;
-	if (m->wiped_at && !disk->reported)
+	if (m->wiped_at && m->wipe != WIPE_DESTROYED && !disk->reported)
 		caveats |= 1u << CAVEAT_UNREPORTED;
 	if (!sensitivity && medium_is_short(m, TRAC__SENSITIVITY__PERSONAL_DATA))
 		caveats |= 1u << CAVEAT_NOT_PERSONAL;

@@ -115,10 +115,14 @@ const struct figure figures[] = {
 	  "Devices of I03t for which it is not recorded whether they were given in a priority "
 	  "district.",
 	  "Appareils d'I03t dont on ne sait pas s'ils ont été remis en quartier prioritaire." },
-	{ "I03n", "Requests met", "Demandes satisfaites", UNIT_PERCENT,
-	  MEASURE_NEEDS_MET, MEASURE_NEEDS, 0, AT_WORKSHOP,
-	  "Distributions that answer a request, as a share of the recorded requests of households.",
-	  "Part des demandes de ménages enregistrées auxquelles une remise a répondu." },
+	{ "I03n", "Requests met", "Demandes satisfaites", UNIT_COUNT,
+	  MEASURE_NEEDS_MET, 0, 0, AT_WORKSHOP,
+	  "Hand-overs that answer a household's request, whenever that request was made.",
+	  "Remises qui répondent à la demande d'un ménage, quelle que soit la date de la demande." },
+	{ "I03r", "Requests received", "Demandes reçues", UNIT_COUNT,
+	  MEASURE_NEEDS, 0, 0, AT_WORKSHOP,
+	  "Requests of households that were recorded.",
+	  "Demandes de ménages enregistrées." },
 	/* 2 million over 2023-2027, about 400,000 a year */
 	{ "I04", "Progress towards the FNE target", "Avancement FNE", UNIT_PERCENT,
 	  MEASURE_FNE_PROGRAMME, 0, 2000000, EVERYWHERE,

@@ -193,8 +193,8 @@ static int value_cents(const char *name, const char *text, uint64_t *out, struct
 		    && quantity_scale(&q, 100, false, out))
 			return 0;
 	}
-	return fault_set(f, FAULT_INPUT, "%1s is \"%s\": give cents (1234) or euros with two "
-			 "decimals (12,34 or 12.34)", name, quote_text(text).text);
+	return fault_set(f, FAULT_INPUT, "%1s is \"%s\": give an amount in euros, with two "
+			 "decimals and no sign, such as 40,00 or 12.50", name, quote_text(text).text);
 }
 
 int value_number(const char *name, const char *text, uint64_t *out, struct fault *f)

@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/redaction/name.h"
+#include "proto/tree/tree.h"
 #include "store/private/sql.h"
 
 #define HEADER_SIZE 17
@@ -16,6 +18,18 @@
 #define SELECT_CERTIFICATES \
 	"SELECT substr(name, 13), value FROM facts " \
 	"WHERE name > 'certificate/' AND name < 'certificate0'"
+
+void certificate_key(const char *code, const char *name, char out[CERTIFICATE_KEY_SIZE])
+{
+	char folded[NAME_FOLDED_SIZE];
+	struct hash hash;
+	name_sort_key(name, folded);
+	hash_bytes(folded, strlen(folded), &hash);
+	if (*code)
+		snprintf(out, CERTIFICATE_KEY_SIZE, "%s", code);
+	else
+		hex_write(out, hash.b, sizeof(uint64_t));
+}
 
 int certificates_put(struct private_db *db, const struct issued_certificate *row, struct fault *f)
 {
@@ -34,12 +48,12 @@ int certificates_put(struct private_db *db, const struct issued_certificate *row
 					    sql_blob(value.data, value.used)),
 				   f);
 	buffer_clear(&value);
-	if (rc >= 0 && *row->donor && row->year)
+	if (rc >= 0 && row->key && row->year)
 		rc = sql_run(db,
 			     "INSERT OR REPLACE INTO certificates (donor, year, time_ms, devices) "
 			     "VALUES (?, ?, ?, ?)",
-			     SQL_ARGS(sql_text(row->donor), sql_int(row->year),
-				      sql_int(row->time_ms), sql_int(row->devices)),
+			     SQL_ARGS(sql_text(row->key), sql_int(row->year), sql_int(row->time_ms),
+				      sql_int(row->devices)),
 			     f);
 	return rc < 0 ? -1 : 0;
 }
@@ -83,15 +97,15 @@ int certificates_each(struct private_db *db, certificate_visit *visit, void *ctx
 	return sql_finish(&r, f);
 }
 
-int certificates_list(struct private_db *db, const char *donor, struct certificate_row *out,
-		      int most, struct fault *f)
+int certificates_list(struct private_db *db, const char *key, struct certificate_row *out, int most,
+		      struct fault *f)
 {
 	struct sql_rows r;
 	int count = 0;
 	sql_select(&r, db,
 		   "SELECT year, devices, time_ms FROM certificates WHERE donor = ? "
 		   "ORDER BY year DESC",
-		   SQL_ARGS(sql_text(donor)));
+		   SQL_ARGS(sql_text(key)));
 	while (count < most && sql_next(&r))
 		out[count++] = (struct certificate_row){ (unsigned)sql_column_int(&r, 0),
 							 (unsigned)sql_column_int(&r, 1),

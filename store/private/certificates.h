@@ -8,16 +8,22 @@
 #define SELECTION_SIZE 160
 
 struct issued_certificate {
-	/* A key for the choice of devices, "DONOR/YEAR" for a yearly certificate. It is NULL for a
+	/* A key for the choice of devices, "KEY/YEAR" for a yearly certificate. It is NULL for a
 	 * certificate of version 1.3.0. */
 	const char *selection;
 	const char *donor; /* a SIRET, SIREN or RNA, never a name; may be "" */
+	const char *key;   /* lists it if it is yearly: the number, or certificate_key(); or NULL */
 	unsigned year;     /* 0 unless it covers a donor's year */
 	bool is_of_lot;
 	unsigned devices;
 	int64_t time_ms;
 	struct span claims; /* sorted results of claim_hash(), each written by write_u64() */
 };
+
+#define CERTIFICATE_KEY_SIZE 20
+/* Writes the key of a donor without a number: its code in the address book if that is not "", or
+ * else a hash of its name. */
+void certificate_key(const char *code, const char *name, char out[CERTIFICATE_KEY_SIZE]);
 
 /* Replaces the earlier certificate of the same selection. Call it in a transaction. */
 int certificates_put(struct private_db *db, const struct issued_certificate *row, struct fault *f);
@@ -34,7 +40,7 @@ struct certificate_row {
 };
 /* Reads at most `most` yearly certificates of a donor, the last year first. Returns their number,
  * or -1. */
-int certificates_list(struct private_db *db, const char *donor, struct certificate_row *out,
-		      int most, struct fault *f);
+int certificates_list(struct private_db *db, const char *key, struct certificate_row *out, int most,
+		      struct fault *f);
 
 #endif

@@ -1,10 +1,12 @@
 /* Queries and changes the table of placements. */
 #include "store/private/placements.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "proto/ident/ident.h"
+#include "proto/redaction/name.h"
 #include "store/private/sql.h"
 
 #define SELECT "SELECT device, shelf, due, reserved_for FROM placements "
@@ -164,4 +166,25 @@ int placements_return_name(struct private_db *db, const char *device, const char
 		"UPDATE placements SET reserved_for = ?2 WHERE reserved_for = '" MOVED "' AND "
 		"id = (SELECT max(id) FROM placements WHERE device = ?1 AND reserved_for <> '')",
 		SQL_ARGS(sql_text(device), sql_text(name)), f);
+}
+
+/* Only a separator between two digits remains, because "A1-2" is not "A12". */
+static void write_shelf_key(const char *name, char key[NAME_FOLDED_SIZE])
+{
+	size_t used = 0;
+	name_fold(name, key);
+	for (const char *at = key; *at; at++) {
+		if (*at != ' '
+		    || (used && isdigit((uint8_t)key[used - 1]) && isdigit((uint8_t)at[1])))
+			key[used++] = *at;
+	}
+	key[used] = '\0';
+}
+
+bool shelf_is_same(const char *a, const char *b)
+{
+	char first[NAME_FOLDED_SIZE], second[NAME_FOLDED_SIZE];
+	write_shelf_key(a, first);
+	write_shelf_key(b, second);
+	return *a && *b && strcmp(first, second) == 0;
 }

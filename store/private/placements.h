@@ -13,6 +13,9 @@
 
 #define SHELF_NAME_MAX 40
 
+/* Returns true if two names differ only in case, accents and separators, like "b-2" and "B2". */
+bool shelf_is_same(const char *a, const char *b);
+
 /* A text is "" if it does not apply. */
 struct placement {
 	char device[TEXT_MAX + 1]; /* a normalised identifier */

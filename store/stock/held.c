@@ -316,7 +316,7 @@ static void write_if_here(const struct source *s, unsigned number)
 		.class.unreceived = failure || !arrival,
 		.class.in_repair = life_holds_user_files(life),
 		.class.is_locked = life_locks(life, life->cycle_count) != 0,
-		.class.is_broken = life_is_broken(life),
+		.class.is_broken = life_defects(life) != 0,
 		.class.is_declared = life_is_declared(life),
 	};
 	write_life(s, number, life, failure ? failure : life_since(life), &h);

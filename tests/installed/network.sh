@@ -54,7 +54,42 @@ shares_devices() {
 serves_figures() {
 	at server trac indicators --csv I01 | tee /dev/stderr | grep -E '^I01,(.*,)?2(,|\s*$)'
 	get 7481 / | grep -c '<h1'
-	at server systemctl start tracd-publish
+}
+# The timer keeps its calendar, and makes up for the month in which the machine was off.
+publishes() {
+	at server sh -ec 'systemctl stop tracd-publish.timer
+		mkdir /etc/systemd/system/tracd-publish.timer.d
+		printf "[Timer]\nRandomizedDelaySec=0\n" >/etc/systemd/system/tracd-publish.timer.d/never.conf
+		touch -d "2 months ago" /var/lib/systemd/timers/stamp-tracd-publish.timer
+		systemctl daemon-reload
+		systemctl start tracd-publish.timer'
+	wait_for "the open data are published" get 7481 /data/publication.txt
+	at server trac verify /var/lib/tracd/publication/publication.txt
+}
+visit() { curl -sS --noproxy '*' --cacert "$WORK/hub.pem" --connect-to ::127.0.0.1: "$@"; }
+# The configuration is that of tracd(8).
+serves_behind_nginx() {
+	local label site=https://test.example
+	at server apt-get install --yes --no-install-recommends nginx
+	openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=test.example -out "$WORK/hub.pem" \
+		-keyout "$WORK/server/etc/ssl/private/hub.key"
+	cp "$WORK/hub.pem" "$WORK/server/etc/ssl"
+	sed -n '/^For nginx:/,/^\.Ed/{/^For nginx:/d;/^\./d;s/hub.example.org/test.example/;p}' \
+		doc/man/tracd.8 >"$WORK/server/etc/nginx/conf.d/tracd.conf"
+	at server systemctl restart nginx
+	visit --fail --location http://test.example/ | grep -c '<h1'
+	for path in verify workshops legal style.css years.csv data/publication.txt; do
+		visit --fail "$site/$path" -o /dev/null
+	done
+	label=$(marie mont 'trac label 5CG8456DEF --json' | jq -r .code)
+	[[ ${label,,} = "$site"/d/* ]]
+	wait_for "the label leads to its page" visit --fail "$label"
+	[ "$(visit "$site/checkpoint" -o /dev/null -w '%{http_code}')" = 404 ]
+	at server systemctl stop tracd
+	[ "$(visit "$site/" -o /dev/null -w '%{http_code}')" = 502 ]
+	at server systemctl start tracd
+	# The legal notice states that no address is stored.
+	at server sh -c '! grep -r 127.0.0.1 /var/log/nginx'
 }
 # by the commands of doc/api.md and doc/import.md
 serves_api() {
@@ -90,6 +125,8 @@ step "one workshop has worked alone" works_alone
 for name in "${WORKSHOPS[@]}"; do step "$name joins with an invitation" joins "$name"; done
 step "all see each other's devices, and the old certificate verifies" shares_devices
 step "the server counts each device once, and serves its public page" serves_figures
+step "the timer publishes the open data" publishes
+step "nginx serves the public pages by HTTPS, and logs no visitor" serves_behind_nginx
 step "the API service records and looks up" serves_api
 step "the inbox service takes a bench's file" has_inbox
 step "no unit has failed" no_unit_failed

@@ -54,7 +54,7 @@ prepare() {
 		apt-get update
 		apt-get install --yes --download-only /srv/deb/*.deb postgresql sudo
 		apt-get install --yes --download-only --no-install-recommends \
-			unattended-upgrades openssh-client openssh-server
+			unattended-upgrades openssh-client openssh-server nginx
 		printf "Package: pkexec\nPin: version *\nPin-Priority: -1\n" \
 			>/etc/apt/preferences.d/server
 		echo "Acquire::Retries 0;" >/etc/apt/apt.conf.d/90offline'

@@ -252,6 +252,7 @@ bool action_describes_field(const char *field);
 
 /* The details of an event that only the action that recorded it has. Unknown texts are "". */
 struct event_source {
+	char move[FORM_LINE_MAX]; /* EDIT_MOVED, if an edit has brought it from another device */
 	char worker[TEXT_MAX + 1];
 	/* These members are set only if the action is an edit. */
 	char edit[FORM_LINE_MAX + 1];       /* a sentence with its changes */

@@ -73,6 +73,11 @@ static void add_other_answers(const struct selection *a, const struct action_req
 		fields_add(out, ANSWER_DISK_COUNT, disks, &ignored);
 	if (q->action->id == ACTION_DISK_CHANGED && *a->device->destination)
 		fields_add(out, ANSWER_OLD_DESTINATION, a->device->destination, &ignored);
+	const char *disk = fields_value(&a->device->event, "medium.serial");
+	const struct life *l = form_life(a->device);
+	disk = disk ? disk : fields_value(q->answers, "medium.serial");
+	if (a->count == 1 && l && l->disk_count > 1 && disk && *disk)
+		fields_add(out, "medium.serial", disk, &ignored);
 	if (q->action->id == ACTION_READY)
 		add_preparation(q->answers, out);
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
@@ -222,6 +227,8 @@ void action_describe_answer(const struct action *k, const char *field, const cha
 		return;
 	if (k->id == ACTION_EDITED) {
 		edit_write_answer(field, value, french, out);
+	} else if (!strcmp(field, "medium.serial")) {
+		write_format(out, _(", disk %s"), value);
 	} else if (!strcmp(field, "weight_grams")) {
 		write_format(out, ", ");
 		form_append_value(d, value, french, out);

@@ -4,6 +4,18 @@
 
 #include "cli/core/actions/actions.h"
 #include "cli/core/output/text.h"
+#include "cli/core/wording/edit_field.h"
+#include "proto/event/id.h"
+
+static void find_move(const char *home, const struct life_input *event, struct event_source *out)
+{
+	struct activity found = { home, .is_offline = true, .ignores_undos = true };
+	struct fault ignored;
+	activity_find_recorder(&found, event, &ignored);
+	const char *move = found.count ? fields_value(&found.at->answers, EDIT_MOVED) : NULL;
+	snprintf(out->move, sizeof out->move, "%s", move ? move : "");
+	activity_clear(&found);
+}
 
 void action_find_source(const struct action_context *context, const struct life_input *event,
 			struct event_source *out)
@@ -12,7 +24,8 @@ void action_find_source(const struct action_context *context, const struct life_
 	struct buffer text = { .max = FORM_LINE_MAX };
 	struct fault ignored; /* The event is then shown without its source. */
 	*out = (struct event_source){ .worker = "" };
-	if (strcmp(event->author, context->member) == 0)
+	const bool is_ours = strcmp(event->author, context->member) == 0;
+	if (is_ours)
 		activity_find_source(&found, event, &ignored);
 	const struct activity_entry *e = found.count ? found.at : NULL;
 	if (e)
@@ -22,6 +35,8 @@ void action_find_source(const struct action_context *context, const struct life_
 		snprintf(out->edit, sizeof out->edit, "%s", text_end(&text));
 		snprintf(out->action, sizeof out->action, "%s", e->devices.number ? e->id : "");
 	}
+	if (is_ours && !event->original && event_id_is_of_copy(event->event->id.data))
+		find_move(context->home, event, out);
 	buffer_clear(&text);
 	activity_clear(&found);
 }

@@ -494,7 +494,12 @@ static int record_event_edit(struct target *t, const struct correction_request *
 	char id[2 * EVENT_ID_SIZE + 1];
 	struct activity_entry entry = { ACTION_EDITED, .worker = q->worker,
 					.devices = name_subject(t, a) };
-	for (size_t i = 0; i < json_array_size(r->changes); i++)
+	char move[2 * TEXT_MAX + sizeof EDIT_BECOMES];
+	if (a->move) {
+		snprintf(move, sizeof move, "%s" EDIT_BECOMES "%s", entry.devices.number, a->typed);
+		fields_add(&entry.answers, EDIT_MOVED, move, f);
+	}
+	for (size_t i = 0; !a->move && i < json_array_size(r->changes); i++)
 		fields_add(&entry.answers, EDIT_EVENT_FIELD,
 			   json_string_value(
 				   json_object_get(json_array_get(r->changes, i), "field")),

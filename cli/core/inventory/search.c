@@ -1,4 +1,4 @@
-/* Searches for identifiers, and for devices by their maker, model, donor or lot. */
+/* Searches for identifiers, and for devices by their maker, model, donor, lot or shelf. */
 #include <string.h>
 #include <strings.h>
 
@@ -66,22 +66,44 @@ void search_inside(const char *home, const char *text, struct search_inside *s)
 	client_close(&client);
 }
 
-static void keep_devices(struct search_inside *s, const Trac__WordsReply *r)
+static void keep_device(struct search_inside *s, const char *device)
 {
-	for (size_t i = 0; i < r->n_device; i++) {
-		size_t k = 0;
-		while (k < s->found.n_value && strcasecmp(s->text[k], r->device[i]) != 0)
-			k++;
-		if (k < s->found.n_value || strlen(r->device[i]) > TEXT_MAX)
-			continue;
-		if (k == SEARCH_VALUES_MAX) {
-			s->found.more = true;
-			return;
-		}
-		snprintf(s->text[k], sizeof s->text[k], "%s", r->device[i]);
-		s->value[k] = s->text[k];
-		s->found.n_value++;
+	size_t k = 0;
+	while (k < s->found.n_value && strcasecmp(s->text[k], device) != 0)
+		k++;
+	if (k < s->found.n_value || !*device || strlen(device) > TEXT_MAX)
+		return;
+	if (k == SEARCH_VALUES_MAX) {
+		s->found.more = true;
+		return;
 	}
+	snprintf(s->text[k], sizeof s->text[k], "%s", device);
+	s->value[k] = s->text[k];
+	s->found.n_value++;
+}
+
+static void keep_stock(struct search_inside *s, const char *home, const Trac__StockRequest *filters)
+{
+	const struct stock_query q = { .filters = filters, .most = SEARCH_VALUES_MAX + 1 };
+	struct fault ignored;
+	struct stock listed;
+	const int rc = stock_ask(&listed, home, &q, &ignored);
+	for (unsigned i = 0; rc == 0 && i < listed.count; i++)
+		keep_device(s, listed.row[i].device);
+	stock_clear(&listed);
+}
+
+/* The events have no shelf, and words such as "elitebook linux" are in several of them. The stock
+ * has both, but must read each device for the words, so that is the last resort. */
+static void search_stock(struct search_inside *s, const char *home, const char *text)
+{
+	Trac__StockRequest filters = TRAC__STOCK_REQUEST__INIT;
+	filters.shelf = (char *)text;
+	keep_stock(s, home, &filters);
+	filters.shelf = NULL;
+	filters.words = (char *)text;
+	if (!s->found.n_value && strchr(text, ' '))
+		keep_stock(s, home, &filters);
 }
 
 bool search_is_words(const char *text)
@@ -121,8 +143,8 @@ void search_words(const char *home, const char *text, struct search_inside *s)
 	for (unsigned part = 0; part == 0 || (q.has_log && !s->found.more); part++) {
 		Trac__Reply *r = client_ask(&client, &request, &ignored);
 		const bool good = r && !reply_refused(r, TRAC__REPLY__BODY_WORDS, &ignored);
-		if (good)
-			keep_devices(s, r->words);
+		for (size_t i = 0; good && i < r->words->n_device; i++)
+			keep_device(s, r->words->device[i]);
 		q.has_log = q.has_before = good && r->words->has_next_log;
 		q.log = q.has_log ? r->words->next_log : 0;
 		q.before = q.has_log ? r->words->next_before : 0;
@@ -130,4 +152,6 @@ void search_words(const char *home, const char *text, struct search_inside *s)
 	}
 	client_close(&client);
 	people_close(&book);
+	if (!s->found.more && strlen(text) <= TEXT_MAX)
+		search_stock(s, home, text);
 }

@@ -19,6 +19,7 @@ enum fact {
 	FACT_BELOW_LEVEL,
 	FACT_READY,
 	FACT_ALARM,
+	FACT_OPEN_DISK, /* A disk that was removed still has data. This is no effect by itself. */
 	FACTS
 };
 
@@ -50,6 +51,8 @@ static unsigned read_device(const struct history *h, const struct life *l, const
 	facts |= is_erased(l->data) << FACT_ERASED;
 	facts |= (l->data == DATA_WEAK) << FACT_BELOW_LEVEL;
 	facts |= life_is_ready(l) << FACT_READY;
+	for (unsigned i = 0; i < l->disk_count; i++)
+		facts |= disk_is_task(l, &l->disk[i]) << FACT_OPEN_DISK;
 	for (unsigned i = 0; i < h->parts.alarm_count; i++) {
 		const struct alarm *a = &h->parts.alarm[i];
 		facts |= (!a->healed && a->device == l - h->lives.life) << FACT_ALARM;
@@ -76,12 +79,14 @@ static void compare_facts(struct batch *b, const char *name, unsigned before, un
 {
 	for (enum fact fact = 0; fact < (after ? FACTS : FACT_KNOWN + 1); fact++) {
 		const bool holds = after >> fact & 1;
+		const char *detail = fact == FACT_ERASED && holds && after >> FACT_OPEN_DISK & 1
+					     ? N_("now erased, but its old disk still has data")
+					     : effect[fact][holds].detail;
 		if ((before ^ after) >> fact & 1 && effect[fact][holds].code)
-			json_array_append_new(b->queue->effects,
-					      json_pack("{s:o, s:s, s:s}", "device",
-							json_path(name), "code",
-							effect[fact][holds].code, "detail",
-							effect[fact][holds].detail));
+			json_array_append_new(
+				b->queue->effects,
+				json_pack("{s:o, s:s, s:s}", "device", json_path(name), "code",
+					  effect[fact][holds].code, "detail", detail));
 	}
 }
 

@@ -1,18 +1,6 @@
 /* Reads from a history the facts on which warnings depend. */
 #include "cli/core/recording/internal.h"
 
-static void apply_event(struct device_status *s, const Trac__Event *e)
-{
-	s->broken = defects_after(s->broken, e);
-	if (event_requires_retest(e))
-		s->is_tested = false;
-	s->is_tested |= e->body_case == TRAC__EVENT__BODY_TESTED;
-	if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE) {
-		s->mode = e->made_available->mode;
-		s->recipient_type = e->made_available->recipient_type;
-	}
-}
-
 const struct stay *disk_stay_in(const struct part_life *part, int device)
 {
 	const struct stay *last = part->stay_count ? &part->stay[part->stay_count - 1] : NULL;
@@ -40,17 +28,21 @@ struct device_status device_status(const struct lives *all, const struct life *l
 		.doubts = find_doubts(l),
 		.in_repair = l->in_repair,
 		.locks = life_locks(l, l->cycle_count),
+		.broken = life_defects(l),
+		.is_tested = life_is_tested(l),
+		.is_ready = life_is_declared(l) && !life_locks(l, l->cycle_count),
 	};
 	snprintf(s.holder, sizeof s.holder, "%s", life_is_here(l) ? l->holder : "");
 	snprintf(s.sender, sizeof s.sender, "%s", l->state == STATE_IN_TRANSFER ? l->holder : "");
 	const struct life_input *arrival = *s.holder ? life_arrival(l, s.holder) : NULL;
 	s.has_arrived = arrival != NULL;
 	s.is_collected = arrival && arrival->event->body_case == TRAC__EVENT__BODY_COLLECTED;
-	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
-		if (line_counts(line) && line->cycle + 1 == l->cycle_count)
-			apply_event(&s, line->input->event);
+	const struct life_line *given = life_find_last(l, l->cycle_count - 1,
+						       EVENT_KIND(MADE_AVAILABLE));
+	if (given) {
+		s.mode = given->input->event->made_available->mode;
+		s.recipient_type = given->input->event->made_available->recipient_type;
 	}
-	s.is_ready = life_is_declared(l) && !s.locks;
 	return s;
 }
 

@@ -110,6 +110,8 @@ void edit_write_answer(const char *name, const char *value, bool french, struct 
 		field++;
 	if (!strcmp(name, EDIT_EVENT_FIELD))
 		write_event_field(value, french, out);
+	if (!strcmp(name, EDIT_MOVED))
+		write_format(out, _(" · event moved: %s"), value);
 	if (field == EDIT_FIELDS)
 		return;
 	write_format(out, " · %s%s", edit_label(field), _(": "));

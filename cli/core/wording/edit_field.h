@@ -9,6 +9,8 @@
 #define EDIT_BECOMES " → "
 /* An edit of one event has this answer for each field, because the values may be private. */
 #define EDIT_EVENT_FIELD "event_field"
+/* The answer of an edit that has moved an event: both devices, joined by EDIT_BECOMES. */
+#define EDIT_MOVED "moved"
 
 enum edit_field {
 	EDIT_IMEI,

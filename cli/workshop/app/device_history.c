@@ -112,6 +112,8 @@ static void write_event(struct visit *v, const struct device_page *p, const stru
 	if (disk && disk->serial && p->life)
 		html(v, " · <code>%s</code>", foreign(disk->serial));
 	html(v, "%s%s", *who ? " · " : "", foreign(ui_worker(who)));
+	if (*source.move)
+		html(v, _(" · event moved: %s"), foreign(source.move));
 	if (line->notes & NOTE_NOT_KEEPER)
 		html(v, " · %s", _("not counted"));
 	html(v, "%s%s</small></p>", counts ? "" : " · ",

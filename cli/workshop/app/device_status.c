@@ -29,8 +29,7 @@ const struct life *device_life(const struct form *s)
 
 bool device_has_left(const struct form *s)
 {
-	const enum life_state state = s->known.status.state;
-	return state == STATE_DISTRIBUTED || state == STATE_IN_TRANSFER || state_is_final(state);
+	return state_has_left(s->known.status.state);
 }
 
 const char *device_name(const struct form *s)
@@ -106,13 +105,14 @@ static const char *stage_badge(const struct form *s)
 	const struct form_known *k = &s->known;
 	if (k->is_new)
 		return ui_badge(UI_PLAIN, "", _("Never seen here"));
-	const struct life_input *loan = form_life(s) ? life_loan(form_life(s)) : NULL;
+	const struct life *l = form_life(s);
+	const struct life_input *loan = l ? life_loan(l) : NULL;
 	if (loan)
 		return ui_badge(UI_PLAIN, ICON("box-arrow-right"),
 				device_hand_over_name(loan->event->made_available));
 	if (device_has_left(s))
 		return ui_badge(UI_PLAIN, ICON("box-arrow-right"), departure_name(k->status.state));
-	if (k->is_loose)
+	if (k->is_loose || !l)
 		return "";
 	if (k->status.state == STATE_ANNOUNCED)
 		return ui_badge(UI_PLAIN, ICON("truck"),
@@ -121,24 +121,12 @@ static const char *stage_badge(const struct form *s)
 		return ui_badge(UI_PLAIN, ICON("geo-alt"), _("At another workshop"));
 	if (!k->status.has_arrived)
 		return ui_badge(UI_WARN, "", _("Not received"));
-	if (k->status.in_repair || k->status.locks || k->status.broken
-	    || status_holds_data(&k->status) || k->status.doubts)
-		return "";
-	if (k->status.is_ready)
+	if (life_is_ready(l))
 		return ui_badge(UI_OK, "", _("Ready"));
+	/* Another badge says what the device waits for. */
+	if (life_step(l) != STEP_WORK || l->in_repair || k->status.locks)
+		return "";
 	return ui_badge(UI_PLAIN, "", k->status.is_tested ? _("To declare") : _("To test"));
-}
-
-/* Returns the last wipe that counts for a disk in the device, or NULL if none needed one. */
-static const struct life_input *find_valid_wipe(const struct life *l)
-{
-	const struct life_input *last = NULL;
-	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
-		if (d->data == DATA_ERASED && d->by && d->place <= DISK_DISPLACED
-		    && (!last || order_compare(d->by->input, last) > 0))
-			last = d->by->input;
-	}
-	return last;
 }
 
 const char *device_badges(const struct form *s, unsigned most)
@@ -163,7 +151,7 @@ const char *device_badges(const struct form *s, unsigned most)
 		stage_badge(s),
 		is_clean && k->status.data == DATA_ERASED
 			? ui_badge(UI_OK, ICON("shield-fill-check"),
-				   form_life(s) && !find_valid_wipe(form_life(s))
+				   form_life(s) && !life_last_wipe(form_life(s))
 					   ? _("No data in the device")
 					   : _("Disk erased"))
 			: "",
@@ -182,99 +170,60 @@ const char *device_badges(const struct form *s, unsigned most)
 
 /* --- stages --- */
 
-struct stage {
-	const char *done, *to_do;    /* its two names */
-	const struct life_input *at; /* NULL: it is not done */
-	bool has_failed;
-};
-
-/* The last event of these kinds in the current cycle, unless it precedes `from`. */
-static const struct life_input *last_of(const struct life *l, const struct life_line *from,
-					uint64_t kinds)
-{
-	const struct life_line *line = life_find_last(l, l->cycle_count - 1, kinds);
-	return line && (!from || line >= from) ? line->input : NULL;
-}
-
 static const char *participle(const char *action)
 {
 	const struct action *k = action_named(action);
 	return lang_plural(k->one, k->many, 1);
 }
 
-static unsigned repair_stages(const struct device_page *p, struct stage *out)
+static const char *name_reached(const struct life *l, enum milestone_kind kind)
 {
-	const struct life *l = p->life;
-	const struct form_known *k = &p->form->known;
-	const struct life_line *from = life_find_last(l, l->cycle_count - 1, EVENT_KIND(RETURNED));
-	const struct life_input *back = from ? from->input : NULL;
-	unsigned n = 0;
-	const struct life_input *repaired = last_of(l, from, EVENT_KIND(REPAIRED));
-	const struct life_input *tested = last_of(l, from, EVENT_KIND(TESTED));
-	if (k->status.broken
-	    || (repaired && repaired->event->repaired->result == TRAC__OUTCOME__FAILURE))
-		repaired = NULL;
-	if (k->status.broken || !k->status.is_tested)
-		tested = NULL;
-	out[n++] = (struct stage){ .done = participle("returned"), _("Not received"), back };
-	if (repaired || !tested)
-		out[n++] =
-			(struct stage){ .done = participle("repaired"), _("To repair"), repaired };
-	out[n++] = (struct stage){ .done = participle("tested"), _("To test"), tested };
-	out[n++] = (struct stage){ .done = _("Handed back"),
-				   _("To hand back"),
-				   l->handed_back_at < 0 ? NULL
-							 : l->line[l->handed_back_at].input };
-	return n;
+	static const char *const action[MILESTONE_KINDS] = {
+		[MILESTONE_RECEIVED] = "received", [MILESTONE_RETURNED] = "returned",
+		[MILESTONE_WIPED] = "wiped",       [MILESTONE_REPAIRED] = "repaired",
+		[MILESTONE_TESTED] = "tested",
+	};
+	if (action[kind])
+		return participle(action[kind]);
+	if (kind == MILESTONE_HANDED_OVER || kind == MILESTONE_LEFT)
+		return departure_name(l->state);
+	return kind == MILESTONE_READY ? _("Ready") : _("Handed back");
 }
 
-static unsigned usual_stages(const struct device_page *p, struct stage *out)
+static const char *name_awaited(const struct life *l, enum milestone_kind kind)
 {
-	const struct life *l = p->life;
-	const struct form_known *k = &p->form->known;
-	const struct life_input *came = *l->holder ? life_arrival(l, l->holder) : NULL;
-	const struct life_input *wiped = find_valid_wipe(l);
-	const bool is_clean = !device_may_hold_data(l->data, l->type);
-	const bool has_left = device_has_left(p->form),
-		   works = k->status.is_tested && !k->status.broken;
-	unsigned n = 0;
-	if (!came)
-		came = last_of(l, NULL, EVENT_KIND(RECEIVED));
-	out[n++] = (struct stage){ .done = participle("received"), _("To receive"), came };
-	if (!is_clean || (wiped && k->status.data == DATA_ERASED))
-		out[n++] = (struct stage){ .done = participle("wiped"),
-					   _("To wipe"),
-					   is_clean ? wiped : NULL,
-					   k->status.data == DATA_FAILED };
-	out[n++] = (struct stage){ .done = participle("tested"),
-				   k->status.broken ? _("To repair") : _("To test"),
-				   works ? last_of(l, NULL, EVENT_KIND(TESTED)) : NULL };
-	out[n++] = (struct stage){ .done = _("Ready"),
-				   k->status.locks ? _("To unlock") : _("To declare"),
-				   k->status.is_ready && !k->status.broken && is_clean
-					   ? last_of(l, NULL, EVENT_KIND(REFURBISHED_DECLARED))
-					   : NULL };
-	out[n++] = (struct stage){ .done = has_left ? departure_name(l->state) : "",
-				   _("To hand over"),
-				   has_left ? life_since(l) : NULL };
-	return n;
+	static const char *const name[MILESTONE_KINDS] = {
+		[MILESTONE_RECEIVED] = N_("To receive"),
+		[MILESTONE_RETURNED] = N_("To receive"),
+		[MILESTONE_WIPED] = N_("To wipe"),
+		[MILESTONE_REPAIRED] = N_("To repair"),
+		[MILESTONE_TESTED] = N_("To test"),
+		[MILESTONE_READY] = N_("To declare"),
+		[MILESTONE_HANDED_OVER] = N_("To hand over"),
+		[MILESTONE_HANDED_BACK] = N_("To hand back"),
+	};
+	if (kind == MILESTONE_TESTED && life_defects(l) && !l->in_repair)
+		return _("To repair");
+	if (kind == MILESTONE_READY && life_locks(l, l->cycle_count))
+		return _("To unlock");
+	return _(name[kind]);
 }
 
 /* A device that has left shows only the stages that it went through. */
 static void write_stages(struct visit *v, const struct device_page *p)
 {
-	struct stage stage[5];
-	const bool is_repair = p->life->in_repair || p->life->handed_back_at >= 0;
-	const unsigned count = is_repair ? repair_stages(p, stage) : usual_stages(p, stage);
+	const struct milestones all = life_milestones(p->life, &p->view->parts);
 	bool has_current = false;
 	html(v, "<ol class=\"steps\" aria-label=\"%s\">\n", _("Stages"));
-	for (const struct stage *s = stage; s < stage + count; s++) {
-		if (s->at) {
-			html(v, "<li class=\"ok\">%s <small>%s</small></li>\n", s->done,
-			     device_event_day(s->at));
-		} else if (!device_has_left(p->form)) {
-			html(v, "<li%s%s>%s</li>\n", s->has_failed ? " class=\"risk\"" : "",
-			     has_current ? "" : " aria-current=\"step\"", s->to_do);
+	for (const struct milestone *m = all.milestone; m < all.milestone + all.count; m++) {
+		const bool has_failed = m->kind == MILESTONE_WIPED && p->life->data == DATA_FAILED;
+		if (m->at && !m->is_past) {
+			html(v, "<li class=\"ok\">%s <small>%s</small></li>\n",
+			     name_reached(p->life, m->kind), device_event_day(m->at));
+		} else if (!m->at && !all.has_left) {
+			html(v, "<li%s%s>%s</li>\n", has_failed ? " class=\"risk\"" : "",
+			     has_current ? "" : " aria-current=\"step\"",
+			     name_awaited(p->life, m->kind));
 			has_current = true;
 		}
 	}

@@ -28,7 +28,7 @@
 
 /* The texts of one device; "" if something is not known. */
 struct row {
-	char model[CELL_SIZE], memory[NUMBER_TEXT], disk[CELL_SIZE];
+	char maker[TEXT_MAX + 1], model[CELL_SIZE], memory[NUMBER_TEXT], disk[CELL_SIZE];
 	const char *status, *icon, *step;
 	char date[NUMBER_ROOM], due[NUMBER_ROOM];
 	char place[CELL_SIZE]; /* the shelf, or who has or will get the device */
@@ -129,12 +129,11 @@ static void read_step_away(const struct lookup *k, const struct life *l, const T
 static void read_specs(const struct lookup *k, const struct life *l, struct specs s, struct row *r)
 {
 	const bool french = k->visit->page.french;
-	const struct life_input *named = life_identified(l);
 	const char *type = word_of(&trac__device_type__descriptor, (int)l->type, false);
 	const char *disk = word_label(&trac__medium_type__descriptor, (int)s.disk_type, french);
 	char size[NUMBER_TEXT] = "", more[16] = "";
-	if (named)
-		event_model_name(named->event, r->model);
+	snprintf(r->maker, sizeof r->maker, "%s", life_maker(l) ? life_maker(l) : "");
+	life_model_name(l, r->model);
 	if (!*r->model)
 		snprintf(r->model, sizeof r->model, "%s",
 			 type ? device_type_name(type) : _("device"));
@@ -516,7 +515,7 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 static void write_csv_line(struct visit *v, const char *const own[OWN_COLUMNS_MAX],
 			   const struct row *r)
 {
-	const char *cells[OWN_COLUMNS_MAX + DEVICE_FACTS_MAX + 1];
+	const char *cells[OWN_COLUMNS_MAX + DEVICE_FACTS_MAX + 2];
 	char room[DEVICE_FACTS_MAX][NUMBER_TEXT];
 	unsigned count = 0;
 	for (unsigned i = 0; i < OWN_COLUMNS_MAX; i++) {
@@ -534,6 +533,7 @@ static void write_csv_line(struct visit *v, const char *const own[OWN_COLUMNS_MA
 		else
 			cells[count++] = _(fact->label);
 	}
+	cells[count++] = r ? r->maker : _("Maker");
 	cells[count] = NULL;
 	if (r)
 		list_csv_row(v, cells);

@@ -418,13 +418,46 @@ static void write_locked(struct visit *v, const struct donations *d)
 		     ui_link("quiet", "", list_address(v, "show", "locks"), _("Show the list")));
 }
 
+static int compare_years(const void *left, const void *right)
+{
+	const struct certificate_row *a = left, *b = right;
+	return (a->year < b->year) - (a->year > b->year);
+}
+
+/* A certificate that is older than the donor's number is stored under the key of its name. */
+static int list_certificates(const char *home, const struct donor *d,
+			     struct certificate_row row[CERTIFICATES_SHOWN], struct fault *f)
+{
+	struct donor_names names;
+	struct people book;
+	struct private_db *db = donor_list_names(home, d, &names, f) < 0
+					? NULL
+					: private_open(home, PRIVATE_READ, f);
+	int count = db ? certificates_list(db, d->number, row, CERTIFICATES_SHOWN, f) : -1;
+	char key[CERTIFICATE_KEY_SIZE], before[CERTIFICATE_KEY_SIZE] = "";
+	people_open(&book, home);
+	for (unsigned i = 0; count >= 0 && i < names.count; i++) {
+		const struct people_row *one = people_find(&book, names.name[i]);
+		certificate_key(one ? one->code : "", names.name[i], key);
+		const int more = strcmp(key, before) == 0
+					 ? 0
+					 : certificates_list(db, key, row + count,
+							     CERTIFICATES_SHOWN - count, f);
+		count = more < 0 ? -1 : count + more;
+		memcpy(before, key, sizeof before);
+	}
+	people_close(&book);
+	private_close(db);
+	if (count > 1)
+		qsort(row, (size_t)count, sizeof *row, compare_years);
+	return count;
+}
+
 static void write_past_certificates(struct visit *v, const struct donor *d)
 {
 	struct certificate_row row[CERTIFICATES_SHOWN];
 	struct fault f;
-	struct private_db *db = private_open(v->web->c->home, PRIVATE_READ, &f);
-	const int count = db ? certificates_list(db, d->number, row, CERTIFICATES_SHOWN, &f) : -1;
-	private_close(db);
+	const int count = list_certificates(v->web->c->home, d, row, &f);
 	if (count < 0)
 		frame_note(v, UI_WARN, visit_fault(v, &f));
 	if (count <= 0)

@@ -218,7 +218,7 @@ int donors_save_form(struct visit *v, struct fault *f)
 	if (*number && !*after.number)
 		return fault_set(f, FAULT_INPUT,
 				 "\"%s\" is neither a SIRET of 14 digits nor an RNA (association "
-				 "number). Go back and correct it, or leave it empty",
+				 "number). Correct it, or leave it empty",
 				 quote_text(number).text);
 	snprintf(after.name, sizeof after.name, "%s", name);
 	after.type = word_value(&trac__donor_type__descriptor, visit_arg(v, "type"));

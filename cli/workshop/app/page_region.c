@@ -244,9 +244,13 @@ static void write_figures(struct visit *v, const struct region *r)
 	}
 	html(v, "<ul class=\"figures\">\n<li>%s <strong>%s</strong> <small>", _("Ready to be given"),
 	     r->silent < r->count ? exact_text(v, ready) : NOT_KNOWN);
-	html(v, dngettext("trac", "counting only the %u workshop whose data is up to date",
-		"counting only the %u workshops whose data is up to date",
-			  r->count - r->silent), r->count - r->silent);
+	const unsigned current = r->count - r->silent;
+	if (current)
+		html(v, dngettext("trac", "counting only the %u workshop whose data is up to date",
+				  "counting only the %u workshops whose data is up to date", current),
+		     current);
+	else
+		html(v, "%s", _("no workshop's data is up to date"));
 	html(v, "</small></li>\n<li>");
 	html(v, _("Given in %s"), html_month_name(&v->page, r->first + LAST));
 	html(v, " <strong>%s</strong> <small>", month_text(v, r, LAST, GIVEN));

@@ -127,7 +127,7 @@ static int find_all(struct visit *v, struct results *r, struct fault *f)
 		donors_each(home, add_donor, r);
 	if (!strpbrk(r->typed, "0123456789") && parties_search(&r->parties, home, r->typed, f) < 0)
 		return -1;
-	if (!r->parties.count && (!has_identifier || search_is_words(r->typed)))
+	if (!r->parties.count && (!has_identifier || !search_is_number(r->typed)))
 		search_words(home, r->typed, &r->words);
 	if (!r->parties.count && !has_identifier && !r->words.found.n_value)
 		search_inside(home, r->typed, &r->inside);
@@ -238,7 +238,9 @@ static int write_results(struct visit *v, struct results *r, struct fault *f)
 		ui_card_end(v);
 	}
 	if (write_parties(v, r, f) < 0 || write_remarks(v, &r->remarks, f) < 0
-	    || write_devices(v, _("By maker, model, system, donor or lot"), &r->words.found, f) < 0
+	    || write_devices(v, _("By maker, model, system, donor, lot or shelf"), &r->words.found,
+			     f)
+		       < 0
 	    || write_devices(v, _("Did you mean one of these similar numbers?"), like, f) < 0)
 		return -1;
 	const int rc = write_devices(v,

@@ -11,6 +11,7 @@
 #include "cli/workshop/app/form_edit.h"
 #include "cli/workshop/app/page_report.h"
 #include "cli/workshop/app/tray_shelf.h"
+#include "store/private/placements.h"
 
 /* Actions that are offered at once; the others are folded. */
 #define LIKELY_MAX 4

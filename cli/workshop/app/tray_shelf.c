@@ -7,19 +7,10 @@
 #include "cli/workshop/app/form.h"
 #include "cli/workshop/web/ui.h"
 #include "proto/event/keys.h"
-#include "proto/redaction/name.h"
 
 #define MISSING_LISTED_MAX 100
 /* A longer list is folded, so that the last scan stays on the screen. */
 #define MISSING_UNFOLDED_MAX 3
-
-bool shelf_is_same(const char *a, const char *b)
-{
-	char first[NAME_FOLDED_SIZE], second[NAME_FOLDED_SIZE];
-	name_fold(a, first);
-	name_fold(b, second);
-	return *a && *b && !strcmp(first, second);
-}
 
 int shelf_count_ask(struct shelf_count *c, const char *home, struct fault *f)
 {

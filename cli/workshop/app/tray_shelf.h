@@ -6,9 +6,6 @@
 #include "cli/core/inventory/inventory.h"
 #include "cli/workshop/web/web.h"
 
-/* Returns true if both texts name one shelf, as the filter of the device list compares them. */
-bool shelf_is_same(const char *a, const char *b);
-
 struct shelf_count {
 	const char *shelf;   /* borrowed */
 	unsigned scanned;    /* the scanned devices that are recorded on this shelf */

@@ -82,6 +82,9 @@ void proof_put_verify(struct pdf *pdf, const struct donation *p, const struct pr
 /* Like proof_ident(), for any identifier of that kind, counted from 0. */
 const char *proof_ident_at(const struct life *l, Trac__IdentifierKind kind, unsigned number);
 
+/* Returns the type of a disk, or just "disk". */
+const char *proof_disk_type(Trac__MediumType type, bool french);
+
 /* --- proof_figures.c, proof_limits.c, proof_fate.c --- */
 
 /* The hand-overs and the CO2e of the devices, by the rules of the indicators I03t and I20. */

@@ -27,7 +27,7 @@ static void line_take(struct buffer *b, char cell[CELL_ROOM])
 static const char *word(const ProtobufCEnumDescriptor *e, int value, bool french)
 {
 	const char *w = word_label(e, value, french);
-	return w ? w : "?";
+	return w ? w : _("not stated");
 }
 
 /* --- names --- */
@@ -54,7 +54,7 @@ static const char *name_said(const struct life *l, const struct ident *serial)
 		serial = NULL;         /* The device may also have a readable serial number. */
 	if (!serial && best >= 0)
 		serial = &l->ident[best];
-	return serial ? donor_spell_ident(l, serial) : "?";
+	return serial ? donor_spell_ident(l, serial) : _("no number");
 }
 
 const char *proof_name(const struct donation *p, const struct donor_device *d)
@@ -131,6 +131,12 @@ static void put_model(const struct life *l, const struct life *listed, bool fren
 
 #define HOW_ROOM 160
 
+const char *proof_disk_type(Trac__MediumType type, bool french)
+{
+	const char *label = word_label(&trac__medium_type__descriptor, (int)type, french);
+	return label && type != TRAC__MEDIUM_TYPE__MEDIUM_OTHER ? label : _("disk");
+}
+
 static const char *method(const ProtobufCEnumDescriptor *e, int value, bool french)
 {
 	return value ? word(e, value, french) : _("method not stated");
@@ -141,7 +147,7 @@ static const char *method(const ProtobufCEnumDescriptor *e, int value, bool fren
 static void say_how(const struct donor_disk *d, unsigned count, bool fr, char out[HOW_ROOM])
 {
 	const Trac__Event *e = d->by ? d->by->event : NULL;
-	const char *how = "?";
+	const char *how = _("method not stated");
 	char day[TIME_TEXT] = "";
 	if (e)
 		event_day_text(e, fr, day);
@@ -165,10 +171,6 @@ static void say_how(const struct donor_disk *d, unsigned count, bool fr, char ou
 	else if (d->data == DATA_ERASED)
 		snprintf(out, HOW_ROOM, dngettext("trac", "erased on %s (%s)",
 						  "all erased on %s (%s)", count), day, how);
-	else if (d->data == DATA_DESTROYED && !d->reported)
-		snprintf(out, HOW_ROOM, dngettext("trac", "destroyed on %s (%s), no report",
-						  "all destroyed on %s (%s), no report", count),
-			 day, how);
 	else if (d->data == DATA_DESTROYED)
 		snprintf(out, HOW_ROOM, dngettext("trac", "destroyed on %s (%s)",
 						  "all destroyed on %s (%s)", count), day, how);
@@ -208,8 +210,7 @@ static void put_group(const struct donor_disks *all, unsigned first, bool *told,
 			left++;
 		else
 			write_format(out, "%s%s", count ? ", " : out->used ? "\n" : "",
-				     d->serial ? d->serial
-				     : word(&trac__medium_type__descriptor, d->type, fr));
+				     d->serial ? d->serial : proof_disk_type(d->type, fr));
 		count++;
 	}
 	if (left)

@@ -177,12 +177,11 @@ static void put_disks(struct pdf *pdf, const struct donation *p, bool fr)
 	pdf_table(pdf, column);
 	for (unsigned i = 0; i < p->loose_count; i++) {
 		const struct donor_loose *one = &p->loose[i];
-		const int is = one->part->medium_type;
-		const char *type = word_label(&trac__medium_type__descriptor, is, fr);
 		const Trac__Event *came = one->arrival->input->event;
 		const Trac__Event *by = one->by ? one->by->input->event : NULL;
 		char name[2 * TEXT_MAX], day[TIME_TEXT], wiped[TIME_TEXT], data[120];
-		snprintf(name, sizeof name, "%s%s%s", one->part->said, type ? ", " : "", type ? type : "");
+		snprintf(name, sizeof name, "%s, %s", one->part->said,
+			 proof_disk_type(one->part->medium_type, fr));
 		snprintf(data, sizeof data, "%s%s%s", data_state_label(one->data, fr), by ? ", " : "",
 			 by ? event_day_text(by, fr, wiped) : "");
 		(one->clean ? pdf_row : pdf_row_strong)(pdf, (const char *const []){
@@ -241,7 +240,7 @@ static void put_erasure(struct pdf *pdf, const struct life_line *line, bool fr)
 	if (m->has_capacity_bytes)
 		size_text(m->capacity_bytes, fr, size);
 	write_format(&what, "%s %s %s", m->serial ? m->serial : medium_wwn(m) ? m->wwn : "-",
-		     word(&trac__medium_type__descriptor, m->type, fr), size);
+		     proof_disk_type(m->type, fr), size);
 	if (*report_text(e, report))
 		write_format(&what, _("\nreport %s"), report);
 	const char *date = proof_text(&when), *medium = proof_text(&what);

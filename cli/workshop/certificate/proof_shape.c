@@ -14,7 +14,7 @@
  *	% known
  *	% hub lille
  *	% pages https://fne.example
- *	% weight laptop 1650 médiane de 407 modèles, Boavizta 2023-02
+ *	% weight laptop 1650 Boavizta 2023-02, n = 407
  *	% name Mairie de Blagnac
  *	% lot L-9
  *	% receipt lac/12
@@ -36,7 +36,7 @@
 #define MARK "% tracd shape v1\n"
 /* Which trac wrote a document. Raise the number with every change of a word, here or in cli/fr.po,
  * that a document may have: else trac verify takes an older one for a forgery. */
-#define OURS TRAC_VERSION " words 33"
+#define OURS TRAC_VERSION " words 34"
 /* Documents with a lower number chose their devices by other rules (struct donor_choice). */
 #define WORDS_OF_RULES 28
 

@@ -174,20 +174,24 @@ static void note_issued(const struct proof_work *w)
 	const struct choice_request *asked = &w->request->devices;
 	const struct donor_choice *choice = &w->choice.choice;
 	const char *named = asked->donor ? asked->donor : w->proof.only_donor;
-	char selection[SELECTION_SIZE], why[FAULT_TEXT_MAX];
+	char selection[SELECTION_SIZE], key[CERTIFICATE_KEY_SIZE], why[FAULT_TEXT_MAX];
 	struct donor donor = { 0 };
 	struct fault f;
 	if (named && donor_find(w->home, named, &donor, &f) < 0)
-		*donor.number = '\0';
+		donor = (struct donor){ 0 };
 	const bool is_yearly = asked->donor && !choice->lot && !choice->receipt;
+	certificate_key(donor.code, donor.name, key);
 	const struct issued_certificate row = { .selection = selection,
 						.donor = donor.number,
+						.key = *donor.number ? donor.number
+						       : *donor.name ? key
+								     : NULL,
 						.year = is_yearly ? choice->year : 0,
 						.is_of_lot = choice->lot != NULL,
 						.devices = w->proof.count,
 						.time_ms = clock_now_ms() };
-	if (*row.donor && row.year)
-		snprintf(selection, sizeof selection, "%s/%u", row.donor, row.year);
+	if (row.key && row.year)
+		snprintf(selection, sizeof selection, "%s/%u", row.key, row.year);
 	else
 		snprintf(selection, sizeof selection, "%016" PRIx64, hash_choice(choice));
 	if (claims_store(w->home, &w->proof, &row, &f) < 0)

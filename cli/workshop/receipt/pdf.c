@@ -83,8 +83,10 @@ static void describe_device(struct sheet *s, const struct donor_device *d)
 	if (named)
 		event_model_name(named->event, model);
 	row->group = d->fate == DONOR_NOT_ARRIVED ? MISSING : type;
-	snprintf(row->what, sizeof row->what, "%s %s", gift_name_type(&s->words, type, 1),
-		 *model ? model : donor_spell_maker(l));
+	snprintf(row->what, sizeof row->what, "%s %s%s", gift_name_type(&s->words, type, 1),
+		 *model ? model : donor_spell_maker(l),
+		 device_has_medium(l->type) && d->outcome == OUTCOME_NO_DISK ? _(", without a disk")
+									     : "");
 	snprintf(row->number, sizeof row->number, tag ? "%s%s (%s)" : "%s%s%s",
 		 id && id->kind == TRAC__IDENTIFIER_KIND__IMEI ? "IMEI " : "",
 		 id ? donor_spell_ident(l, id) : d->name, tag ? donor_spell_ident(l, tag) : "");

@@ -74,11 +74,11 @@ int counts_ask(struct report_counts *n, const char *home, struct report *r, stru
 	static const char *const all[] = { "I01",  "I02",  "I03t", "I03",  "I03xp", "I03n", "I13",
 					   "I16",  "I16h", "I18",  "I20",  "I20c",  "I25",  "I30",
 					   "I30t", "I31",  "I31c", "I03q", "I12s",  "I24p", "I06",
-					   "I21",  "I21k", "I32",  "I33",  NULL };
+					   "I21",  "I21k", "I32",  "I33",  "I03r",  NULL };
 	static const char *const monthly[] = { "I01",  "I02",  "I03t", "I03",  "I03xp",
 					       "I03n", "I16",  "I18",  "I25",  "I30",
 					       "I30t", "I03q", "I12s", "I24p", "I21",
-					       "I21k", "I32",  "I33",  NULL };
+					       "I21k", "I32",  "I33",  "I03r", NULL };
 	static const char *const optional[] = { "I01", "I02", "I03t", "I03", "I12s",
 						"I16", "I30", "I30t", NULL };
 	static const char *const given[] = { "I03t", "I03", "I03xp", NULL };

@@ -181,8 +181,8 @@ static const struct {
 	[GIVEN] = { "given", N_("Devices handed over"), "I03t", "I03t", VALUE, false },
 	[LOW_INCOME] = { "low_income", N_("To low-income households"), "I03", "I03t", VALUE,
 			 false },
-	[REQUESTS_MET] = { "requests_met", N_("Requests met"), "I03n", "I03n", NUMERATOR, false },
-	[REQUESTS] = { "requests", N_("Requests received"), "I03n", "I03n", DENOMINATOR, true },
+	[REQUESTS_MET] = { "requests_met", N_("Requests met"), "I03n", "I03n", VALUE, false },
+	[REQUESTS] = { "requests", N_("Requests received"), "I03r", "I03r", VALUE, true },
 	[WAIT] = { "wait", N_("Median wait"), "I13", "I03t", VALUE, false },
 	[DELAY] = { "delay", N_("Median time to hand-over"), "I13", "I03t", VALUE, false },
 	[TRAINED] = { "trained", N_("People trained"), "I16", "I16", VALUE, false },
@@ -216,8 +216,7 @@ static struct shown part_of(const Trac__Reply *total, enum line which)
 		.unit = is_numerator && ratio.unit == UNIT_EUROS ? UNIT_EUROS : UNIT_COUNT,
 		.numerator = is_numerator ? ratio.numerator : ratio.denominator,
 	};
-	/* Requests are in the logs, whereas the hand-overs that meet them await a report. */
-	const bool is_awaited = ratio.status != FIGURE_EXACT && which != REQUESTS;
+	const bool is_awaited = ratio.status != FIGURE_EXACT;
 	return partial(sum,
 		       is_awaited || total->indicators->any_silent || total->indicators->large);
 }
@@ -252,9 +251,8 @@ static void explain_figures(struct report_row *row, unsigned i)
 {
 	const struct report_cell *requests = &row[REQUESTS].cell[i], *sold = &row[SOLD].cell[i];
 	const struct report_cell *answers = &row[ANSWERS].cell[i], *hours = &row[HOURS].cell[i];
-	if (requests->status == FIGURE_EXACT && requests->number > 0
-	    && requests->number >= row[REQUESTS_MET].cell[i].number)
-		set_more(&row[REQUESTS_MET].cell[i], _("out of %s"), requests->text);
+	if (requests->status == FIGURE_EXACT && requests->number > 0)
+		set_more(&row[REQUESTS_MET].cell[i], _("new requests: %s"), requests->text);
 	if (hours->number)
 		set_more(&row[TRAINED].cell[i], _("in %s"), hours->text);
 	set_more(&row[SATISFACTION].cell[i],
@@ -317,6 +315,7 @@ static const struct {
 	{ "out_organisation", "I33", PARTY_ORGANISATION,
 	  N_("Left for a partner or a public body") },
 	{ "out_owner", "I33", PARTY_OWNER, N_("Handed back after a repair") },
+	{ "out_cancelled", "I33", PARTY_CANCELLED, N_("Delivered by mistake, or refunded") },
 	{ "out_workshop", "I33", PARTY_WORKSHOP, N_("Sent to another workshop") },
 	{ "out_recycling", "I33", PARTY_WASTE, N_("Left for recycling") },
 	{ "out_parts", "I33", PARTY_PARTS, N_("Dismantled for parts") },

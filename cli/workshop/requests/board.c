@@ -57,7 +57,8 @@ static int offer_type(const char *home, const struct requests *open, int type, s
 	Trac__StockRequest filters = TRAC__STOCK_REQUEST__INIT;
 	struct stock_query q = { .filters = &filters, .most = OFFERS_READ };
 	struct request *r = find_waiting(open, open->at, type), *end = open->at + open->count;
-	filters.has_view = filters.has_device_type = true;
+	filters.has_view = filters.has_device_type = filters.has_order = true;
+	filters.order = TRAC__DEVICE_ORDER__ORDER_DATE;
 	filters.view = TRAC__DEVICE_VIEW__VIEW_READY;
 	filters.device_type = (uint32_t)type;
 	int rc = 0;

@@ -208,8 +208,6 @@ static const char *read_optional(const char *field, const char *text)
 		const enum cell_answer answer = cell_answer("is_flagged", text);
 		return answer == ANSWER_UNCLEAR ? NULL : answer == ANSWER_YES ? "yes" : "no";
 	}
-	if (!strcmp(field, "public"))
-		return word_value(&trac__public__descriptor, text) > 0 ? text : NULL;
 	return strcmp(field, "commune") != 0 || strlen(text) <= TEXT_MAX ? text : NULL;
 }
 

@@ -202,6 +202,7 @@ void frame_begin(struct visit *v, const char *title)
 		     foreign(site), language_link(v));
 	}
 	html(v, "<main id=\"main\" tabindex=\"-1\">\n");
+	refusal_write(v);
 }
 
 void frame_titled(struct visit *v, const char *title)

@@ -15,7 +15,7 @@ function show(address, options = {}) {
 let sent = null                           // what was scanned or pressed and not answered yet: sent again as it is
 
 async function replace(address, { back, ...options }) {
-	const answer = await reach(address, options)
+	const answer = await reach(address, { ...options, headers: { Accept: "text/html" } })
 	const page = new DOMParser().parseFromString(await answer.text(), "text/html")
 	if (!page.getElementById("look") || page.documentElement.lang !== document.documentElement.lang)
 		return location.assign(answer.url)

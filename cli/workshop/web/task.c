@@ -334,7 +334,7 @@ int web_task(struct visit *v, struct fault *f)
 		return fault_set(f, FAULT_ABSENT, "the result of this task is no longer available. "
 						  "The history shows what was recorded");
 	const bool has_failed = t->state == TASK_REFUSED && !t->out.used;
-	if (has_failed && !*t->again) {
+	if (has_failed && (!*t->again || fault_is_of_form(&t->fault))) {
 		*f = t->fault;
 		return -1;
 	}

@@ -186,7 +186,7 @@ void answer_send(struct evhttp_request *r, struct visit *v, const struct fault *
 {
 	struct evkeyvalq *out = evhttp_request_get_output_headers(r);
 	struct evbuffer *body = evbuffer_new();
-	if (f->code != FAULT_NONE || v->out.failed) {
+	if (!refusal_send_back(v, r, f) && (f->code != FAULT_NONE || v->out.failed)) {
 		struct fault large;
 		fault_set(&large, FAULT_LIMIT, "the page is too large. Narrow your search or "
 					       "selection");

@@ -67,6 +67,11 @@ struct landing {
 	int64_t sent_ms;
 };
 
+struct refusal {
+	char form_page[512]; /* the page from which the last form was posted */
+	struct fault fault;  /* The next page shows it, unless it is FAULT_NONE. */
+};
+
 /* A browser that was let in. */
 struct browser {
 	char cookie[WEB_SECRET + 1];   /* "": the place is free */
@@ -77,6 +82,7 @@ struct browser {
 	int64_t seen_ms;               /* steady clock */
 	bool has_left;                 /* closed a window, and was not seen since */
 	struct landing landing;
+	struct refusal refusal;
 };
 
 /* An address that is listened on (door.c). */
@@ -227,6 +233,15 @@ void donors_offer(struct visit *v);
 /* Offers each stick by a button. Without one: says that, or nothing if none is NULL. The page is
  * loaded again when one comes or goes (stick.js). */
 void stick_offer(struct visit *v, const char *none);
+
+/* --- wrong values (refusal.c) --- */
+
+/* Returns true if the user can avoid the fault by changing a value. */
+bool fault_is_of_form(const struct fault *f);
+/* Call it for every answer. Returns true if it has redirected the visit to the refused form. */
+bool refusal_send_back(struct visit *v, struct evhttp_request *r, const struct fault *f);
+/* Writes why the last form was refused, if it was. */
+void refusal_write(struct visit *v);
 
 /* --- tasks (task.c) --- */
 

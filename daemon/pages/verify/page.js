@@ -161,6 +161,9 @@ function refuseSizes(given) {
 
 async function check(given) {
 	const files = [], mine = ++turn;
+	last = null;
+	$("answers").replaceChildren();
+	tell();
 	$("answers").ariaBusy = "true";
 	try {
 		const authority = await parseKey(trusted.content);
@@ -177,7 +180,8 @@ async function check(given) {
 		show(...last);
 		tell(heard(answers), "unseen");
 	} catch (refusal) {
-		$("answers").replaceChildren();
+		if (mine !== turn)
+			return;
 		tell(refusal.said ?? [refusal.message, refusal.message]);
 	}
 	$("answers").ariaBusy = "false";

@@ -105,7 +105,7 @@ has 'if each replaces a new purchase (DINUM, MiNumEco 2023)'
 has 'Drop the PDF on the page https://hub.example/verify'
 has 'INV-0012 5CG9300012 laptop HP EliteBook 840'
 has 'INV-0019, INV-0020 5CG9300019 laptop HP EliteBook 840'
-has 'Estimated weights: laptop 1.65 kg (médiane de 407 modèles, Boavizta 2023-02)'
+has 'Estimated weights: laptop 1.65 kg (Boavizta 2023-02, n = 407)'
 # each row once, in the order of the inventory
 sed '1,/Device by device/d' "$WORK/page" | grep -o 'INV-[0-9]*' >"$WORK/rows"
 printf 'INV-%04d\n' {1..120} | cmp - "$WORK/rows" || fail "not each row once: $(uniq -c "$WORK/rows")"

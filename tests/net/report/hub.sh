@@ -49,7 +49,7 @@ prints '^600$' stat -c %a "$WORK/hub.pdf" || fail "other users can read the conf
 
 say "the public report has only the rounded count of the year"
 enter_web authority
-publish_years
+publish_years authority
 assert_json "$low == [\"secret\", \"secret\", \"15\", \"15\"] and (.confidential | not)
 	and (.workshops | length == 0)" report --public --pdf "$WORK/public.pdf"
 json_matches '.figures[] | select(.id == "low_income").period.status == "at_least"' \

@@ -35,6 +35,9 @@ undo() {
 # request_is NODE CODE FILTER [OPTION...]: the request is listed, and satisfies the jq filter
 request_is() { assert_json ".requests | length == 1 and (.[0] | $3)" trac "$1" requests --json "${@:4}" "$2"; }
 
+met_and_received() {
+	trac "$1" indicators I03n I03r --member "$1" --json | jq -r '[.figures[].value] | join("/")'
+}
 # indicator NODE ID: prints NUMERATOR/DENOMINATOR for that workshop
 indicator() {
 	trac "$1" indicators "$2" --member "$1" --json | jq -r '.figures[0] | "\(.numerator)/\(.denominator)"'

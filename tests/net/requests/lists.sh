@@ -62,7 +62,7 @@ EOF
 assert_json '[.recorded, .undated, [.refused[].line]] == [2, 1, [5, 6]]' import "$WORK/suivi.csv"
 assert_json '[.recorded, .repeated] == [0, 2]' import "$WORK/suivi.csv"
 request_is alpha "$roux" '.state == "met" and .days == 30' --closed
-for expected in I03=2/null I03t=2/null I03q=1/1 I03n=1/3; do
+for expected in I03=2/null I03t=2/null I03q=1/1 I03n=1/null I03r=3/null; do
 	[ "$(indicator alpha "${expected%=*}")" = "${expected#*=}" ] ||
 		fail "$expected, but it is $(indicator alpha "${expected%=*}")"
 done

@@ -16,7 +16,7 @@ ready alpha laptop 5CG{1..5}000AAA
 
 say "a member without requests of its own serves those of another member"
 give alpha 5CG5000AAA final_user need=elsewhere-1 >/dev/null
-prints 1/0 indicator alpha I03n
+prints 1/0 met_and_received alpha
 
 code=$(ask alpha device_type=laptop "date=$(days_ago 20)")
 ask alpha device_type=laptop "date=$(days_ago 20)" >/dev/null
@@ -30,14 +30,14 @@ row() { say "made_available,$1,donation,final_user,low_income,31,$2,$(days_ago "
 refused 65 "has already met this request" trac alpha import "$WORK/rows.csv"
 refused 65 "has no such request" trac alpha import "$WORK/rows.csv"
 exits 0 trac alpha import "$WORK/rows.csv" --confirm request_met,unknown_request
-prints 2/2 indicator alpha I03n
+prints 2/2 met_and_received alpha
 refused 65 "no such request" trac alpha record made_available 5CG4000AAA mode=donation \
 	recipient_type=final_user public=low_income department=31 need=no-such-request
 
 say "the second hand-over meets the request once the first is undone"
 exits 0 trac alpha undo 5CG1000AAA
-prints 2/2 indicator alpha I03n
+prints 2/2 met_and_received alpha
 request_is alpha "$code" '.device == "5CG2000AAA"' --closed
 exits 0 trac alpha undo 5CG2000AAA
-prints 1/2 indicator alpha I03n
+prints 1/2 met_and_received alpha
 check_all

@@ -57,7 +57,7 @@ give alpha 5CG3000AAA final_user "person=Tom Petit" "date=$(days_ago 3)" >/dev/n
 trac alpha requests close -q "$tom" served 5CG3000AAA
 request_is alpha "$tom" '.state == "met" and .device == "5CG3000AAA"' --closed
 says "Tom Petit" trac alpha household 5CG3000AAA
-[ "$(indicator alpha I03n)" = 1/4 ] || fail "requests met: $(indicator alpha I03n)"
+[ "$(met_and_received alpha)" = 1/4 ] || fail "requests met: $(met_and_received alpha)"
 list "$titles" '114;Tom Petit;Portable;03/02/2025;x;;;'
 assert_json '[.recorded, .closed, .repeated] == [0, 1, 0]' counts
 

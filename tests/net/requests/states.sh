@@ -37,7 +37,7 @@ request_is alpha "$new" '.state == "reserved"'
 say "a hand-over meets the request; an undo opens it again, and the undo can be undone"
 given=$(give alpha 5CG1001AAA final_user "need=$old")
 request_is alpha "$old" '.state == "met" and .days == 20 and .device == "5CG1001AAA"' --closed
-[ "$(indicator alpha I03n)" = 1/3 ] || fail "I03n is $(indicator alpha I03n)"
+[ "$(met_and_received alpha)" = 1/3 ] || fail "I03n is $(met_and_received alpha)"
 correction=$(undo alpha "$given")
 request_is alpha "$old" '.state == "waiting"'
 undo alpha "$correction" >/dev/null
@@ -52,7 +52,7 @@ request_is alpha "$urgent" '.offer == "5CG1000AAA"'
 trac alpha requests close -q "$urgent" mistake
 assert_json '.requests == []' trac alpha requests --json
 assert_json '.requests | length == 2' trac alpha requests --json --closed
-[ "$(indicator alpha I03n)" = 1/2 ] || fail "I03n is $(indicator alpha I03n)"
+[ "$(met_and_received alpha)" = 1/2 ] || fail "I03n is $(met_and_received alpha)"
 
 say "a program's own code for a request is followed too"
 trac alpha record -q need_requested need=BN-2026-17 device_type=laptop public=low_income 2>/dev/null

@@ -37,6 +37,8 @@ def check_move(shop):
     assert erased(shop) == [True, False]
     assert shop.post('/event', dict(form, shown=re.search('name="shown" value="(.*?)"', page)[1]))
     assert shop.landing == '/device/' + TWO and erased(shop) == [False, True]
+    for page in ('/acts', '/device/' + TWO):
+        expect(f'event moved: {ONE} → {TWO}', text(shop.main(page)))
 
 
 def check_move_of_report(shop):

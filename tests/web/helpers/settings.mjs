@@ -13,10 +13,11 @@ export const tab = (p, name) => p.page.locator(".tabs").getByRole("link", { name
 
 // Presses a button that starts a task, and waits for the words of its result.
 export async function run(p, name, result) {
-	const before = p.page.url()
+	const started = p.page.waitForRequest(request => request.url().includes("/task/"))
+	await p.page.evaluate(() => document.querySelector("main").classList.add("before"))
 	await button(p, name).click()
-	await p.page.waitForURL(now => now.href !== before && now.pathname.startsWith("/task/"))
-	await p.page.locator("main .note").first().waitFor()
+	await started
+	await p.page.locator("main:not(.before) .note").first().waitFor()
 	check((await p.text()).includes(result), `"${name}" does not answer "${result}": ${await p.text()}`)
 }
 

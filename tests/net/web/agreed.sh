@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# The search finds what people type, one question has one number, and documents read well.
+# area: web
+# cost: light sanitized
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+# shellcheck source=tests/net/lib.sh
+. tests/net/lib.sh
+
+trac alpha init standalone --name alpha --commune 31555 >/dev/null
+start alpha
+PYTHONDONTWRITEBYTECODE=1 tests/net/web/agreed.py "$BIN" "$WORK/alpha" || fail "see above"
+check_all
