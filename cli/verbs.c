@@ -72,14 +72,11 @@ struct capture {
 	size_t size;
 };
 
-static int capture_begin(struct context *c, struct capture *k, struct fault *f)
+static void capture_begin(struct context *c, struct capture *k)
 {
 	FILE *memory = open_memstream(&k->text, &k->size);
-	if (!memory)
-		return fault_set(f, FAULT_FULL, "out of memory");
 	k->original = c->out;
 	c->out = memory;
-	return 0;
 }
 
 /* The help of trac record has JSON of its own, which is printed unchanged. */
@@ -100,14 +97,12 @@ static int capture_end(struct context *c, struct capture *k, const char *path, i
 {
 	if (!k->original)
 		return rc;
-	const bool is_lost = ferror(c->out) | (fclose(c->out) != 0);
+	fclose(c->out);
 	const bool is_verdict = rc < 0 && (f->code == FAULT_ABSENT || f->code == FAULT_UNPROVED);
 	const bool is_answer = rc == 0 || (is_verdict && k->size);
 	int written = 0;
 	c->out = k->original;
-	if (is_lost)
-		written = fault_set(f, FAULT_FULL, "out of memory");
-	else if (is_answer && path)
+	if (is_answer && path)
 		written = file_write(path, (struct span){ (uint8_t *)k->text, k->size }, 0600,
 				     FILE_REPLACE, f);
 	else if (is_answer && k->size)
@@ -121,8 +116,8 @@ static int print_help(struct context *c, const struct verb *v, const char *topic
 {
 	struct capture capture = { 0 };
 	int rc = 0;
-	if (c->json && capture_begin(c, &capture, f) < 0)
-		return -1;
+	if (c->json)
+		capture_begin(c, &capture);
 	if (!v)
 		help_first(c);
 	else if (v->explain)
@@ -147,18 +142,18 @@ static int check_operands(const struct context *c, const struct verb *v, const s
 	return 0;
 }
 
-static int select_output(struct context *c, const struct verb *v, const struct arguments *a,
-			 const char *redirect, struct capture *capture, struct fault *f)
+static void select_output(struct context *c, const struct verb *v, const struct arguments *a,
+			  const char *redirect, struct capture *capture)
 {
 	const bool lacks_json = c->json && !v->json;
 	/* Standard output has only the file, or only JSON. A dialogue cannot be captured. */
 	if (fills_output(a) || (lacks_json && v->serves))
 		c->out = c->err;
-	else if (redirect || lacks_json)
-		return capture_begin(c, capture, f);
-	else if (v->paged && !c->json)
+	else if (redirect || lacks_json) {
+		capture_begin(c, capture);
+		return;
+	} else if (v->paged && !c->json)
 		pager_start();
-	return 0;
 }
 
 /* `redirect` is the file for the printed output, or NULL. */
@@ -169,8 +164,7 @@ static int execute(struct context *c, const struct verb *v, const struct argumen
 	/* trac verify opens no database, and must work on a donor's machine. */
 	if (v != &verb_verify && store_check_library(f) < 0)
 		return -1;
-	if (select_output(c, v, a, redirect, &capture, f) < 0)
-		return -1;
+	select_output(c, v, a, redirect, &capture);
 	client_await_derived(v->serves ? CLIENT_DERIVE_SERVING_MS : CLIENT_DERIVE_COMMAND_MS,
 			     !v->serves && !c->quiet && !c->json);
 	/* A script then finds what it has just recorded signed, if tracd can sign it. */

@@ -80,7 +80,7 @@ static int list_files(char *home, struct buffer *names, archive_left_out *left_o
 		}
 	}
 	fts_close(tree);
-	return names->failed ? fault_set(f, FAULT_LIMIT, "out of memory") : 0;
+	return buffer_check(names, FAULT_WORDS("the list"), f);
 }
 
 /* Fails if a program is missing, which says nothing about the archive. */

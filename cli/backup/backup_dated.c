@@ -287,7 +287,7 @@ int dated_prune(const struct pruning *p, const char *parent, struct dated_keep k
 	if (all < 0)
 		return fault_set(f, FAULT_IO, "%s cannot be read: %s", parent, strerror(errno));
 	struct dated *list = calloc((size_t)all + 1, sizeof *list);
-	for (int i = all; list && i-- > 0;) {
+	for (int i = all; i-- > 0;) {
 		if (!home_path(parent, names[i]->d_name, folder) || !strcmp(folder, p->new->folder))
 			continue;
 		if (is_just_begun(folder))

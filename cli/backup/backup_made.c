@@ -42,15 +42,13 @@ uint64_t made_size(const char *folder, const char *name)
 
 /* --- the list --- */
 
-int made_note(struct made *m, const char *path, struct fault *f)
+void made_note(struct made *m, const char *path)
 {
 	if (!m)
-		return 0;
-	char *copy = ARRAY_MORE(m->path, m->count, m->room) ? strdup(path) : NULL;
-	if (!copy)
-		return fault_set(f, FAULT_LIMIT, "out of memory while writing %s", path);
+		return;
+	ARRAY_MORE(m->path, m->count, m->room);
+	char *copy = strdup(path);
 	m->path[m->count++] = copy;
-	return 0;
 }
 
 void made_keep(struct made *m)
@@ -99,8 +97,10 @@ int made_folder(struct made *m, const char *path, struct fault *f)
 	owner_enter(&was, path);
 	int rc = mkdir(path, 0700), why = errno;
 	owner_leave(&was);
-	if (rc == 0)
-		return made_note(m, path, f);
+	if (rc == 0) {
+		made_note(m, path);
+		return 0;
+	}
 	return why == EEXIST ? 0 : fault_set(f, FAULT_IO,
 		"%s: cannot be created: %s", path, strerror(why));
 }
@@ -145,7 +145,8 @@ int made_file(struct made *m, const char *path, struct span bytes, mode_t mode, 
 {
 	if (access(path, F_OK) == 0)
 		return leave(m, path, bytes);
-	if (made_note(m, path, f) < 0 || made_replace(path, bytes, f) < 0)
+	made_note(m, path);
+	if (made_replace(path, bytes, f) < 0)
 		return -1;
 	struct owner was;
 	owner_enter(&was, path);

@@ -40,7 +40,7 @@ int made_copy(struct made *m, const char *from, const char *path, size_t max, mo
 	      struct fault *f);
 
 /* Registers a new file that the caller writes itself. */
-int made_note(struct made *m, const char *path, struct fault *f);
+void made_note(struct made *m, const char *path);
 
 /* Allows one backup at a time: another process would treat the new files as leftovers of a
  * crash. If the folder cannot be locked, as on NFS, there is no protection. Returns a descriptor,

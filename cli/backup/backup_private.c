@@ -148,8 +148,9 @@ static int copy_database(const char *folder, const char *home, struct made *made
 	char from[PATH_MAX];
 	if (made_path(folder, PRIVATE_FILE, from, f) < 0
 	    || made_path(home, PRIVATE_PATH ".new", to, f) < 0
-	    || make_directory(home, PRIVATE_DIRECTORY, made, f) < 0 || made_note(made, to, f) < 0)
+	    || make_directory(home, PRIVATE_DIRECTORY, made, f) < 0)
 		return -1;
+	made_note(made, to);
 	unlink(to); /* left by a crash */
 	struct private_db *db = private_open_file(from, f);
 	int rc = db ? private_snapshot(db, to, f) : -1;
@@ -189,7 +190,8 @@ static int install_database(const char *home, const char *copy, struct made *mad
 	if (rename(copy, path) < 0)
 		return folder_fault(f, path,
 				    "cannot rename the backup's temporary file to this path");
-	return made_note(made, path, f) < 0 ? -1 : folder_sync_path(directory, f);
+	made_note(made, path);
+	return folder_sync_path(directory, f);
 }
 
 /* A database that cannot be read counts as used. */

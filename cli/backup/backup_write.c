@@ -189,11 +189,12 @@ static int write_sealed(struct writing *w, struct fault *f)
 {
 	char temporary[PATH_MAX];
 	struct made made = { 0 };
-	const bool is_written = made_path(w->folder, SEALED_BACKUP ".new", temporary, f) == 0
-				&& check_replaced(w, f) == 0
-				&& made_folder(&made, w->folder, f) == 0
-				&& made_note(&made, temporary, f) == 0 && seal(w, temporary, f) == 0
-				&& seal_keys(w, f) == 0 && put_in_place(w, temporary, f) == 0;
+	const bool is_ready = made_path(w->folder, SEALED_BACKUP ".new", temporary, f) == 0
+			      && check_replaced(w, f) == 0 && made_folder(&made, w->folder, f) == 0;
+	if (is_ready)
+		made_note(&made, temporary);
+	const bool is_written = is_ready && seal(w, temporary, f) == 0 && seal_keys(w, f) == 0
+				&& put_in_place(w, temporary, f) == 0;
 	if (is_written)
 		made_keep(&made);
 	else

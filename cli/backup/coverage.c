@@ -36,7 +36,7 @@ int coverage_describe(struct new_backup *new, struct buffer *out, struct fault *
 		return -1;
 	write_format(out, PRIVATE_LINE "%lld %lld %lld\n", (long long)held.state.origin,
 		     (long long)held.state.changes, (long long)held.state.mark);
-	return out->failed ? fault_set(f, FAULT_LIMIT, "out of memory") : 0;
+	return buffer_check(out, FAULT_WORDS("the list"), f);
 }
 
 void coverage_parse(char *text, struct description *out)

@@ -59,8 +59,9 @@ int manifest_finish(const char *folder, struct fault *f)
 	write_format(&text, MADE_LINE "%s\n", time_text);
 	list_files(folder, &text);
 	write_format(&text, "end\n");
-	const int rc = text.failed ? fault_set(f, FAULT_LIMIT, "out of memory")
-				   : made_replace(path, (struct span){ text.data, text.used }, f);
+	const int rc = buffer_check(&text, FAULT_WORDS("the list"), f) < 0
+			       ? -1
+			       : made_replace(path, (struct span){ text.data, text.used }, f);
 	buffer_clear(&text);
 	return rc;
 }

@@ -95,9 +95,10 @@ static int make_home(struct restoring *k, struct fault *f)
 static int restore_rest(struct restoring *k, const struct backup *b, struct fault *f)
 {
 	char path[PATH_MAX];
-	if (made_path(k->home, "store/data.mdb", path, f) < 0 ||
-	    made_note(&k->target.made, path, f) < 0 ||
-	    restore_home_note_entries(&k->target, b->own_entries, f) < 0)
+	if (made_path(k->home, "store/data.mdb", path, f) < 0)
+		return -1;
+	made_note(&k->target.made, path);
+	if (restore_home_note_entries(&k->target, b->own_entries, f) < 0)
 		return -1;
 	const int is_restored = private_restore(k->opened->plain, k->home, &k->target.made, f);
 	if (is_restored < 0 || (is_restored && undone_finish(&k->undone, k->home, k->from, f) < 0))

@@ -99,8 +99,8 @@ int restore_home_begin(struct restore_home *h, struct fault *f)
 	struct buffer list;
 	if (made_path(h->path, RESTORE_UNFINISHED, path, f) < 0)
 		return -1;
-	if (access(path, F_OK) < 0 && made_note(&h->made, path, f) < 0)
-		return -1;
+	if (access(path, F_OK) < 0)
+		made_note(&h->made, path);
 	buffer_init(&list, MARKER_BYTES_MAX);
 	for (size_t i = 0; !exists(h->path, STORE_DATA) && i < KEPT_COUNT; i++) {
 		if (!exists(h->path, kept_if_present[i]))

@@ -158,8 +158,6 @@ int sealed_keys_write(const char *home, const char *passphrase, const char *path
 	char *bytes = NULL;
 	size_t size = 0;
 	FILE *file = open_memstream(&bytes, &size);
-	if (!file)
-		return fault_set(f, FAULT_LIMIT, "out of memory");
 	int rc = seal(file, home, passphrase, f);
 	fclose(file);
 	if (rc == 0)

@@ -68,22 +68,20 @@ static void read_keys(struct place *p)
 	buffer_clear(&bytes);
 }
 
-static int add_place(struct places *all, const FTSENT *e, bool is_inside, struct fault *f)
+static void add_place(struct places *all, const FTSENT *e, bool is_inside)
 {
 	const bool has_backup = made_exists(e->fts_path, SEALED_BACKUP)
 				|| (made_exists(e->fts_path, "data.mdb")
 				    && made_exists(e->fts_path, "tracd.conf"));
 	if (!has_backup && !made_exists(e->fts_path, SEALED_KEYS))
-		return 0;
-	char *path = ARRAY_MORE(all->place, all->count, all->capacity) ? strdup(e->fts_path) : NULL;
-	if (!path)
-		return fault_set(f, FAULT_LIMIT, "out of memory");
+		return;
+	ARRAY_MORE(all->place, all->count, all->capacity);
+	char *path = strdup(e->fts_path);
 	struct place *p = &all->place[all->count++];
 	*p = (struct place){ .path = path, .is_inside = is_inside, .has_backup = has_backup };
 	p->is_direct = is_inside
 		       && (e->fts_level == 0 || (e->fts_level == 1 && dated_is_name(e->fts_name)));
 	read_keys(p);
-	return 0;
 }
 
 static int by_name(const FTSENT **a, const FTSENT **b)
@@ -92,37 +90,39 @@ static int by_name(const FTSENT **a, const FTSENT **b)
 }
 
 /* `inside` is NULL for the given directory. Otherwise it names that directory, to be skipped. */
-static int walk(struct places *all, const char *root, const char *inside, struct fault *f)
+static void walk(struct places *all, const char *root, const char *inside)
 {
 	char *const roots[] = { (char *)root, NULL };
 	FTS *tree = fts_open(roots, FTS_PHYSICAL | FTS_COMFOLLOW | FTS_NOCHDIR | FTS_NOSTAT,
 			     by_name);
-	int rc = 0;
 	if (!tree)
-		return 0;
-	for (FTSENT *e; rc == 0 && (e = fts_read(tree));) {
+		return;
+	for (FTSENT *e; (e = fts_read(tree));) {
 		if (e->fts_info != FTS_D)
 			continue;
 		if ((e->fts_level > 0 && is_skipped(e)) || (inside && !strcmp(e->fts_path, inside)))
 			fts_set(tree, e, FTS_SKIP);
-		else
-			rc = add_place(all, e, !inside, f);
+		else {
+			add_place(all, e, !inside);
+		}
 	}
 	fts_close(tree);
-	return rc;
 }
 
 /* Adds the rest of the drive or, for a dated backup elsewhere, the backups next to it. */
-static int walk_around(struct places *all, const char *directory, struct fault *f)
+static void walk_around(struct places *all, const char *directory)
 {
 	char inside[PATH_MAX], root[PATH_MAX];
 	if (!realpath(directory, inside))
-		return 0;
-	if (drive_containing(inside, root))
-		return walk(all, root, inside, f);
+		return;
+	if (drive_containing(inside, root)) {
+		walk(all, root, inside);
+		return;
+	}
 	const char *slash = strrchr(inside, '/');
 	snprintf(root, sizeof root, "%.*s", (int)(slash - inside), inside);
-	return dated_is_name(slash + 1) ? walk(all, root, inside, f) : 0;
+	if (dated_is_name(slash + 1))
+		walk(all, root, inside);
 }
 
 /* --- whose backups --- */
@@ -211,17 +211,16 @@ static void describe(struct found_backup *b, const char *path, const struct home
 		civil_format(made_ms, clock_zone(made_ms), b->made);
 }
 
-static int add_backup(struct backup_search *s, const char *path, struct fault *f)
+static void add_backup(struct backup_search *s, const char *path)
 {
 	struct found_backup b = { 0 };
 	describe(&b, path, &s->node);
-	if (!ARRAY_MORE(s->backup, s->count, s->capacity) || !(b.path = strdup(path)))
-		return fault_set(f, FAULT_LIMIT, "out of memory");
+	ARRAY_MORE(s->backup, s->count, s->capacity);
+	b.path = strdup(path);
 	unsigned at = s->count++;
 	for (; at > 0 && dated_is_newer(&b.order, &s->backup[at - 1].order); at--)
 		s->backup[at] = s->backup[at - 1];
 	s->backup[at] = b;
-	return 0;
 }
 
 static void choose(struct backup_search *s, const struct places *all)
@@ -320,8 +319,8 @@ static bool has_lost_label(const struct place *p)
 static int search(struct backup_search *s, struct places *all, const struct home *node,
 		  struct fault *f)
 {
-	if (walk(all, s->from, NULL, f) < 0 || walk_around(all, s->from, f) < 0)
-		return -1;
+	walk(all, s->from, NULL);
+	walk_around(all, s->from);
 	if (node)
 		s->node = *node;
 	const int is_identified = node ? 1 : identify(all, s->from, &s->node, f);
@@ -331,9 +330,8 @@ static int search(struct backup_search *s, struct places *all, const struct home
 		follow_join(all, &s->node);
 	for (unsigned i = 0; is_identified && i < all->count; i++) {
 		const struct place *p = &all->place[i];
-		if (p->has_backup && (saved_is_of(p->path, &s->node) || has_lost_label(p))
-		    && add_backup(s, p->path, f) < 0)
-			return -1;
+		if (p->has_backup && (saved_is_of(p->path, &s->node) || has_lost_label(p)))
+			add_backup(s, p->path);
 	}
 	choose(s, all);
 	if (!*s->keys && is_identified)

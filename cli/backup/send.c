@@ -88,8 +88,7 @@ static int take_name(struct sending *s, const char *line, struct fault *f)
 		return 0;
 	if (is_part)
 		return remove_there(s, line, f);
-	if (!ARRAY_MORE(s->there, s->count, s->room))
-		return fault_set(f, FAULT_LIMIT, "out of memory");
+	ARRAY_MORE(s->there, s->count, s->room);
 	dated_init(&s->there[s->count++], name);
 	return 0;
 }
@@ -111,9 +110,9 @@ static int enter_there(struct sending *s, struct fault *f)
 /* sftp sorts the names. */
 static int list_there(struct sending *s, struct fault *f)
 {
-	char *rest, *said = s->sftp.said.data ? strdup((char *)s->sftp.said.data) : NULL;
-	int rc = said ? 0 : fault_set(f, FAULT_LIMIT, "out of memory");
-	for (char *line = said ? strtok_r(said, "\n", &rest) : NULL; line && rc == 0;
+	char *rest, *said = strdup(s->sftp.said.data ? (char *)s->sftp.said.data : "");
+	int rc = 0;
+	for (char *line = strtok_r(said, "\n", &rest); line && rc == 0;
 	     line = strtok_r(NULL, "\n", &rest))
 		rc = take_name(s, line, f);
 	free(said);
@@ -223,9 +222,8 @@ static int covers_files(const struct sending *s, const struct new_backup *new, c
 	bool has_database = false, has_archive = false, has_passphrase = false;
 	char attachments[PATH_MAX], *rest, *said = strdup((char *)s->sftp.said.data);
 	const size_t size = strlen(name);
-	int rc = said ? made_path(s->made, ATTACHMENTS, attachments, f)
-		: fault_set(f, FAULT_LIMIT, "out of memory");
-	for (char *line = said ? strtok_r(said, "\n", &rest) : NULL; line && rc == 0;
+	int rc = made_path(s->made, ATTACHMENTS, attachments, f);
+	for (char *line = strtok_r(said, "\n", &rest); line && rc == 0;
 	     line = strtok_r(NULL, "\n", &rest)) {
 		if (strncmp(line, name, size) || line[size] != '/')
 			continue;
@@ -275,7 +273,7 @@ static int read_held(const struct sending *s, const char *name, struct buffer *o
 	if (file_read(path, out, f) < 0)
 		return -1;
 	write_u8(out, 0);
-	return out->failed ? fault_set(f, FAULT_LIMIT, "out of memory") : 1;
+	return buffer_check(out, FAULT_WORDS("the list"), f) < 0 ? -1 : 1;
 }
 
 static void read_content(const struct sending *s, struct dated *d)

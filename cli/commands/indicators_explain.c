@@ -52,14 +52,12 @@ void explained_clear(struct explained *e)
 }
 
 /* Copies the texts into one block. */
-static bool listed_fill(struct listed *to, const Trac__Counted *c)
+static void listed_fill(struct listed *to, const Trac__Counted *c)
 {
 	const char *const structure = c->structure ? c->structure : "";
 	const char *const device = c->device ? c->device : "";
 	const size_t first = strlen(c->reference) + 1, second = strlen(structure) + 1;
 	char *text = malloc(first + second + strlen(device) + 1);
-	if (!text)
-		return false;
 	memcpy(text, c->reference, first);
 	memcpy(text + first, structure, second);
 	memcpy(text + first + second, device, strlen(device) + 1);
@@ -68,17 +66,15 @@ static bool listed_fill(struct listed *to, const Trac__Counted *c)
 		.time_ms = c->time_ms, .zone = c->zone_minutes,
 		.type = (int)c->device_type, .value = c->value,
 	};
-	return true;
 }
 
-static int explained_add(struct explained *e, const Trac__ExplainReply *r, struct fault *f)
+static void explained_add(struct explained *e, const Trac__ExplainReply *r)
 {
 	for (size_t i = 0; i < r->n_counted; i++) {
 		if (!r->counted[i]->reference)
 			continue;
-		if (!ARRAY_MORE(e->row, e->count, e->room) ||
-		    !listed_fill(&e->row[e->count], r->counted[i]))
-			return fault_set(f, FAULT_IO, "not enough memory");
+		ARRAY_MORE(e->row, e->count, e->room);
+		listed_fill(&e->row[e->count], r->counted[i]);
 		e->count++;
 		e->found++;
 		e->sum += r->counted[i]->value;
@@ -86,7 +82,6 @@ static int explained_add(struct explained *e, const Trac__ExplainReply *r, struc
 		if (e->count >= 2 * e->most)
 			explained_cut(e, e->most);
 	}
-	return 0;
 }
 
 /* --- asking --- */
@@ -105,7 +100,7 @@ int explained_list(struct context *c, Trac__IndicatorRequest *asked, struct expl
 		Trac__Reply *r = client_ask_once(c->home, &request, TRAC__REPLY__BODY_EXPLAIN, f);
 		if (!r)
 			return -1;
-		rc = explained_add(e, r->explain, f);
+		explained_add(e, r->explain);
 		q.has_after = r->explain->has_next && r->explain->next.len <= sizeof place;
 		if (q.has_after) {
 			memcpy(place, r->explain->next.data, r->explain->next.len);
@@ -114,7 +109,7 @@ int explained_list(struct context *c, Trac__IndicatorRequest *asked, struct expl
 		unpack_free(r);
 	} while (rc == 0 && q.has_after);
 	explained_cut(e, e->most);
-	return rc;
+	return 0;
 }
 
 /* Returns what the indicator counts beyond its list. Medians are no sums. */

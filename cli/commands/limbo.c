@@ -8,10 +8,10 @@
 #include "proto/device/device.h"
 
 /* Returns the number of overdue devices. */
-static int print_brief(struct context *c, const struct view *v, struct fault *f)
+static int print_brief(struct context *c, const struct view *v)
 {
 	const struct brief b = { .view = v, .french = c->french, .out = c->out };
-	const int count = limbo_say(&b, f);
+	const int count = limbo_say(&b);
 	if (count > 0 && !c->quiet)
 		fputs(_("\n"
 			"If a device did arrive, the receiving workshop records that with trac "
@@ -28,7 +28,7 @@ static int print(struct context *c, const struct arguments *a, const struct view
 	const bool cut = v->bundle.message->cut;
 	struct rows r;
 	rows_start(&r, c, a);
-	const int count = r.list || r.detail ? late_say(&r, v) : print_brief(c, v, f);
+	const int count = r.list || r.detail ? late_say(&r, v) : print_brief(c, v);
 	if (c->json)
 		return json_print(c->out,
 				  view_complete_json(v, json_pack("{s:o, s:b}", "limbo",
@@ -39,7 +39,7 @@ static int print(struct context *c, const struct arguments *a, const struct view
 						  .french = c->french,
 						  .out = r.as == ROWS_CSV ? c->err : c->out });
 	if (count < 0 || rows_print(&r, c->out, f) < 0)
-		return f->code ? -1 : fault_set(f, FAULT_IO, "no memory");
+		return f->code ? -1 : json_refuse(f);
 	if (!count && r.as == ROWS_TEXT && r.detail)
 		fprintf(c->out, "%s\n",
 			_("Every device that was sent has arrived, as far as this "

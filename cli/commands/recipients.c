@@ -225,8 +225,9 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 {
 	const size_t size = strlen(hex) / 2;
 	uint8_t *bytes = malloc(size + 1);
-	Trac__Event *e = bytes && hex_read(bytes, size, hex) == 0 ?
-		event_of(&(ProtobufCBinaryData){ size, bytes }) : NULL;
+	Trac__Event *e = hex_read(bytes, size, hex) == 0
+				 ? event_of(&(ProtobufCBinaryData){ size, bytes })
+				 : NULL;
 	const int rc = e && event_device(e) ? audit_holds(c, (struct span){ bytes, size }, e, f) :
 		fault_set(f, FAULT_INPUT, "this line was not written by trac household --audit. "
 					  "Ask the workshop for the file again");

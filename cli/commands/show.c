@@ -72,9 +72,8 @@ static int attest(const struct context *c, const char *query, bool detail, struc
 {
 	for (unsigned attempt = 1; !view_is_of_event(&k->view); attempt++) {
 		struct claim claim;
-		int rc = claim_of_lookup(&claim, &k->view, f);
-		if (rc == 0)
-			rc = attested_fetch(out, k, &claim, attempt, false, f);
+		claim_of_lookup(&claim, &k->view);
+		int rc = attested_fetch(out, k, &claim, attempt, false, f);
 		free(claim.device);
 		if (rc <= 0)
 			return rc;

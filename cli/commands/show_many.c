@@ -188,9 +188,9 @@ static int print_input(struct context *c, const struct arguments *a, struct buff
 			"standard input is not text in UTF-8. Save the list as plain text, "
 			"with one number on each line");
 	write_u8(input, 0);
-	char **number = input->failed ? NULL : (char **)calloc(NUMBERS_MAX, sizeof *number);
-	if (!number)
-		return fault_set(f, FAULT_FULL, "not enough memory");
+	if (buffer_check(input, FAULT_WORDS("the list"), f) < 0)
+		return -1;
+	char **number = (char **)calloc(NUMBERS_MAX, sizeof *number);
 	int rc = split_lines((char *)input->data, number, &count, f);
 	if (rc == 0)
 		rc = print_list(c, a, number, count, f);

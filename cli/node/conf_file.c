@@ -93,8 +93,8 @@ static int edit(const char *path, const char *line, const char *replaced, struct
 	char *text = (char *)text_end(&file), *code = NULL;
 	if (rc == 0 && size && text_unmark(text, size, f) < 0)
 		rc = fault_prefix(f, "%s", path);
-	if (rc == 0 && !(code = strdup(text)))
-		rc = fault_set(f, FAULT_IO, "out of memory");
+	if (rc == 0)
+		code = strdup(text);
 	if (code) {
 		remarks_blank(code);
 		copy_others(text, code, replaced, out);

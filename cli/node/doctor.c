@@ -1,10 +1,12 @@
 /* trac doctor: prints the checks of this node, and how to fix each problem. */
 #include <stdio.h>
+#include <string.h>
 
 #include "cli/core/home/home.h"
 #include "cli/core/node/doctor.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/output/text.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 
@@ -15,10 +17,8 @@
 static void print_row(struct context *c, const char *mark, const char *name, const char *text)
 {
 	char label[4 * (NAME_WIDTH + 5)];
-	int bytes = NAME_WIDTH;
 	/* the width in printf() counts bytes, not characters */
-	for (const char *n = name; *n; n++)
-		bytes += ((unsigned char)*n & 0xc0) == 0x80;
+	const int bytes = (int)(NAME_WIDTH + strlen(name) - text_width(name, strlen(name)));
 	snprintf(label, sizeof label, "%-4s%-*s", mark, bytes, name);
 	said_print(c->out, label, text);
 }

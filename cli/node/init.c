@@ -373,20 +373,13 @@ static void propose_role(const struct plan *p, char out[ANSWER_MAX])
 	snprintf(out, ANSWER_MAX, "%s", has_network ? _("workshop") : _("standalone"));
 }
 
-/* Proposes envie-strasbourg-equipe for "Envie Strasbourg, équipé"; drops the accents of U+00E0
- * to U+00FF. */
+/* Proposes envie-strasbourg-equipe for "Envie Strasbourg, équipé". */
 static void propose_name(const struct plan *p, char out[ANSWER_MAX])
 {
-	static const char plain[] = "aaaaaaaceeeeiiiidnooooo-ouuuuyty";
 	size_t used = 0;
-	for (const char *t = p->home.self.title; *t && used < MEMBER_NAME_MAX; t++) {
-		const unsigned char next = (unsigned char)t[1];
-		char c = *t >= 'A' && *t <= 'Z' ? (char)(*t - 'A' + 'a') : *t;
-		if ((unsigned char)c == 0xc3 && next >= 0x80) {
-			c = plain[next & 0x1f];
-			t++;
-		}
-		if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
+	for (const char *t = p->home.self.title; *t && used < MEMBER_NAME_MAX;) {
+		const char c = text_take_plain(&t);
+		if (c)
 			out[used++] = c;
 		else if (used && out[used - 1] != '-')
 			out[used++] = '-';
@@ -766,8 +759,6 @@ static int plan_make(struct plan *p, const char *home, bool restores, struct fau
 {
 	struct buffer vkey, conf;
 	struct making *k = calloc(1, sizeof *k);
-	if (!k)
-		return fault_set(f, FAULT_IO, "out of memory");
 	k->plan = p;
 	k->home = home;
 	k->restores = restores;
@@ -898,8 +889,6 @@ static struct plan *plan_create(const char *home, bool restores, struct fault *f
 		return NULL;
 	}
 	struct plan *p = calloc(1, sizeof *p);
-	if (!p)
-		fault_set(f, FAULT_IO, "out of memory");
 	return p;
 }
 
@@ -957,8 +946,9 @@ int init_replace_setting(const char *home, const char *name, const char *value, 
 	write_format(&line, "%s = ", name);
 	conf_write_quoted(&line, value);
 	write_u8(&line, 0);
-	const int rc = line.failed ? fault_set(f, FAULT_IO, "out of memory")
-				   : conf_add(home, (const char *)line.data, name, f);
+	const int rc = buffer_check(&line, FAULT_WORDS("the setting"), f) < 0
+			       ? -1
+			       : conf_add(home, (const char *)line.data, name, f);
 	buffer_clear(&line);
 	return rc;
 }

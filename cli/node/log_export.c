@@ -387,8 +387,6 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct export *e = calloc(1, sizeof *e);
 	int rc;
-	if (!e)
-		return fault_set(f, FAULT_FULL, "out of memory");
 	e->c = c;
 	e->dir = a->operand[0];
 	e->told = c->json ? json_array() : NULL;

@@ -151,10 +151,8 @@ static int add_path(struct requests *r, const char *path, struct fault *f)
 						 "smaller groups",
 				 REQUESTS_MAX);
 	char **more = realloc(r->path, ((size_t)r->count + 1) * sizeof *more);
-	if (more)
-		r->path = more;
-	if (!more || !(more[r->count] = strdup(path)))
-		return fault_set(f, FAULT_IO, "out of memory");
+	r->path = more;
+	more[r->count] = strdup(path);
 	r->count++;
 	return 0;
 }
@@ -436,7 +434,7 @@ static int hub_admit(struct context *c, const struct requests *r, const char *ne
 		     struct fault *f)
 {
 	json_t *admitted = json_array(), *waiting = json_array();
-	int rc = admitted && waiting ? 0 : fault_set(f, FAULT_IO, "out of memory");
+	int rc = 0;
 	for (int i = 0; rc == 0 && i < r->count; i++)
 		rc = hub_petition(c, r->path[i], network, admitted, waiting, f);
 	if (!c->json) {
@@ -510,7 +508,7 @@ static int admit_all(struct context *c, const struct requests *all, const char *
 		     struct fault *f)
 {
 	json_t *done = json_array();
-	int rc = done ? 0 : fault_set(f, FAULT_IO, "out of memory");
+	int rc = 0;
 	for (int i = 0; rc == 0 && i < all->count; i++)
 		rc = admit(c, all->path[i], network, done, f);
 	if (!c->json) {

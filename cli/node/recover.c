@@ -19,7 +19,6 @@
 #include "cli/terminal/wrap.h"
 #include "proto/members/request.h"
 #include "proto/wire/unpack.h"
-#include "store/home/state_file.h"
 
 static Trac__Reply *recover_ask_with(const char *home, Trac__RecoverRequest *q, struct fault *f)
 {
@@ -86,10 +85,10 @@ static void print_unconfirmed(struct context *c, const Trac__Recovery *r)
 }
 
 /* For a quarantine that is not known to lack any entry. */
-static void print_obstacles(struct context *c, const Trac__Recovery *r, bool consented)
+static void print_obstacles(struct context *c, const Trac__Recovery *r)
 {
 	if (!r->log_complete || (!r->keys_wait && !r->second_node))
-		fputs(when_answered(consented), c->out);
+		fputs(when_answered(r->consented), c->out);
 	if (r->keys_wait)
 		fputs(_("The quarantine cannot end until the network accepts this node's keys.\n"
 			"If they are being replaced, write the request again with trac member "
@@ -103,7 +102,7 @@ static void print_obstacles(struct context *c, const Trac__Recovery *r, bool con
 			"trac member succession at the authority.\n"), c->out);
 }
 
-static void print_text(struct context *c, const Trac__Recovery *r, bool consented)
+static void print_text(struct context *c, const Trac__Recovery *r)
 {
 	if (!r->quarantine && r->keys_wait) {
 		fprintf(c->out, _("This node publishes nothing, because the network does not "
@@ -145,7 +144,7 @@ static void print_text(struct context *c, const Trac__Recovery *r, bool consente
 			"If no peer holds them any more, request a new log with: trac recover "
 			"--new-epoch\n"), c->out);
 	else
-		print_obstacles(c, r, consented);
+		print_obstacles(c, r);
 }
 
 static bool lacks_member_log(const char *home)
@@ -159,8 +158,7 @@ static bool lacks_member_log(const char *home)
 	return lacks;
 }
 
-static int recover_print(struct context *c, const Trac__Recovery *r, bool consented,
-			 struct fault *f)
+static int recover_print(struct context *c, const Trac__Recovery *r, struct fault *f)
 {
 	char advice[SAID_ROOM];
 	if (c->json) {
@@ -180,7 +178,7 @@ static int recover_print(struct context *c, const Trac__Recovery *r, bool consen
 		wrap_format(c->out, _("This authority has lost its list of members. What to do: %s\n"),
 				    status_regain_members(c->home, advice));
 	else if (!c->quiet)
-		print_text(c, r, consented || state_file_has_consent(c->home));
+		print_text(c, r);
 	if (!c->quiet)
 		print_unconfirmed(c, r);
 	return 0;
@@ -242,7 +240,7 @@ static int run_clock(struct context *c, const struct arguments *a, struct fault 
 	Trac__Reply *r = recover_ask_with(c->home, &q, f);
 	int rc = r ? 0 : -1;
 	if (r && c->json)
-		rc = recover_print(c, r->recover, false, f);
+		rc = recover_print(c, r->recover, f);
 	else if (r && !c->quiet)
 		fputs(_("The clock is confirmed.\n"), c->out);
 	unpack_free(r);
@@ -340,7 +338,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 		    < 0)
 			return -1;
 		Trac__Reply *r = recover_ask(c->home, true, f);
-		int rc = r ? recover_print(c, r->recover, true, f) : -1;
+		int rc = r ? recover_print(c, r->recover, f) : -1;
 		unpack_free(r);
 		return rc;
 	}
@@ -351,7 +349,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (given(a, "clock"))
 		return run_clock(c, a, f);
 	Trac__Reply *r = recover_ask(c->home, false, f);
-	int rc = r ? recover_print(c, r->recover, false, f) : -1;
+	int rc = r ? recover_print(c, r->recover, f) : -1;
 	unpack_free(r);
 	return rc;
 }

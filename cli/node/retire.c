@@ -49,19 +49,18 @@ static bool can_confirm(const struct context *c)
 
 /* --- the stock --- */
 
-static int add_log(struct history *h, struct txn *t, uint32_t log,
-		   const struct figures_rules *rules, struct counting_range counted)
+static void add_log(struct history *h, struct txn *t, uint32_t log,
+		    const struct figures_rules *rules, struct counting_range counted)
 {
 	char origin[ORIGIN_MAX + 1];
 	const uint64_t end = log_origin(t, log, origin) ? counted.to : 0;
 	for (uint64_t index = counted.from; index < end; index++) {
 		Trac__Event *e = event_stored(t, (struct position){ log, index });
-		if (e
-		    && (history_own(h, e) < 0
-			|| standing_add_event(h, rules, origin, index, e) < 0))
-			return -1;
+		if (!e)
+			continue;
+		history_own(h, e);
+		standing_add_event(h, rules, origin, index, e);
 	}
-	return 0;
 }
 
 static int read_history(struct held *store, const char *name, struct history *h, struct fault *f)
@@ -73,18 +72,17 @@ static int read_history(struct held *store, const char *name, struct history *h,
 	if (!t)
 		return -1;
 	struct counting_range *counted = calloc(log_last(t) + 1, sizeof *counted);
-	bool has_memory = counted != NULL;
-	const int rc = counted ? standing_ranges(&standing, t, counted, f) : 0;
-	for (uint32_t log = 1; m && rc == 0 && has_memory && log <= log_last(t); log++) {
+	const int rc = standing_ranges(&standing, t, counted, f);
+	for (uint32_t log = 1; m && rc == 0 && log <= log_last(t); log++) {
 		if (log_author(store->registry, t, branch_is(t, log) ? branch_beside(t, log) : log)
 		    == m)
-			has_memory = add_log(h, t, log, &rules, counted[log]) == 0;
+			add_log(h, t, log, &rules, counted[log]);
 	}
 	free(counted);
 	txn_abort(t);
-	return rc == 0 && (!has_memory || history_compute(h) < 0)
-		       ? fault_set(f, FAULT_FULL, "not enough memory")
-		       : rc;
+	if (rc == 0)
+		history_compute(h);
+	return rc;
 }
 
 static void print_stock(struct context *c, const char *name, const struct lives *lives)
@@ -113,13 +111,12 @@ static void print_stock(struct context *c, const char *name, const struct lives 
 static int print_shipments(struct context *c, struct held *store, const char *name, struct fault *f)
 {
 	struct watch_seed *seed = NULL;
-	bool is_cut = false, has_failed = false;
+	bool is_cut = false;
 	unsigned count = 0;
 	struct txn *t = txn_begin(store->store, false, f);
 	if (!t)
 		return -1;
-	const unsigned all = watch_seeds(t, WATCH_LIMBO, SHIPMENTS_MAX, &seed, &is_cut,
-					 &has_failed);
+	const unsigned all = watch_seeds(t, WATCH_LIMBO, SHIPMENTS_MAX, &seed, &is_cut);
 	for (unsigned i = 0; i < all; i++) {
 		Trac__Event *e = event_stored(t, seed[i].at);
 		count += e && e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT

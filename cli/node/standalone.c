@@ -122,8 +122,9 @@ static int write_peers(const char *home, const struct plan *p, struct fault *f)
 	for (unsigned i = 0; p && i < p->peer_count; i++)
 		write_format(&line, "%s\"%s\"", i ? ", " : "", p->peer[i]);
 	write_bytes(&line, "}", 2);
-	const int rc = line.failed ? fault_set(f, FAULT_IO, "out of memory")
-				   : conf_add(home, (const char *)line.data, "peers", f);
+	const int rc = buffer_check(&line, FAULT_WORDS("the setting"), f) < 0
+			       ? -1
+			       : conf_add(home, (const char *)line.data, "peers", f);
 	buffer_clear(&line);
 	return rc;
 }

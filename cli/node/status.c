@@ -523,7 +523,7 @@ static int told_write(const char *path, const struct telling *t, struct fault *f
 	char *text = json_dumps(all, JSON_INDENT(1));
 	json_decref(all);
 	if (!text)
-		return fault_set(f, FAULT_IO, "out of memory");
+		return json_refuse(f);
 	owner_enter(&was, path);
 	int rc = file_write(path, (struct span){ (uint8_t *)text, strlen(text) }, 0640,
 			    FILE_REPLACE, f);
@@ -624,9 +624,10 @@ static int alerts_tell(struct context *c, const struct doctor_line *line, unsign
 	char path[PATH_MAX], failed[PATH_MAX], fence[PATH_MAX], link[PATH_MAX];
 	char text[2 * SAID_ROOM];
 	const int64_t now = clock_now_ms();
-	int rc = t && home_path(c->home, "told-alerts.json", path) &&
-		 home_path(c->home, PROGRAM_FAILED, failed)
-		? settings_read(&set, c->home, f) : fault_set(f, FAULT_IO, "out of memory");
+	int rc = home_path(c->home, "told-alerts.json", path)
+				 && home_path(c->home, PROGRAM_FAILED, failed)
+			 ? settings_read(&set, c->home, f)
+			 : fault_set(f, FAULT_IO, "%s: %s", c->home, strerror(ENAMETOOLONG));
 	home_fence(c->home, fence);
 	const bool has_link = home_path(fence, ".alert_program", link);
 	if (rc < 0 && has_link)

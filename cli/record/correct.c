@@ -357,7 +357,7 @@ static bool corrects_fields(const struct fields *all)
 	char name[FIELD_NAME_SIZE];
 	struct fault why;
 	bool has_other = false;
-	for (unsigned i = 0; draft && i < all->count; i++) {
+	for (unsigned i = 0; i < all->count; i++) {
 		const struct kind *corrected = kind_by_tag(TRAC__EVENT__BODY_CORRECTED);
 		has_other |= field_typed(corrected, all->at[i].name, name, &why) == 0
 			     && strcmp(name, "date") != 0 && strcmp(name, "id") != 0

@@ -175,7 +175,8 @@ static int read_line(struct stream *s, struct lines *l, struct fault *f)
 int stream_record(struct stream *s, int fd, struct fault *f)
 {
 	struct lines l;
-	int rc = lines_open(&l, fd, f) < 0 ? -1 : 1;
+	lines_open(&l, fd);
+	int rc = 1;
 	s->row = calloc(BATCH_ROWS, sizeof *s->row);
 	s->refusal = calloc(BATCH_ROWS, sizeof *s->refusal);
 	catch_signal(SIGINT);

@@ -2,6 +2,7 @@
 #include "cli/render/alarm_rows.h"
 
 #include "cli/core/home/home.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/wording/name.h"
 #include "cli/terminal/rows.h"
@@ -51,7 +52,7 @@ json_t *alarms_json_from(struct context *c, int64_t from_ms, unsigned most, int6
 	json_t *document = NULL;
 	if (alarms_ask_from(&k, c->home, from_ms, most, until_ms, f) == 0
 	    && !(document = alarms_json(c, &k.view)))
-		fault_set(f, FAULT_IO, "out of memory");
+		json_refuse(f);
 	query_clear(&k);
 	return document;
 }

@@ -994,7 +994,7 @@ static void print_others(const struct brief *b, bool part)
 	struct life_line *line = calloc(v->lives.other_count + 1, sizeof *line);
 	const char *title = _("Events about a loose disk, a lot or a workshop:");
 	unsigned count = 0;
-	for (unsigned i = 0; line && i < v->lives.other_count; i++) {
+	for (unsigned i = 0; i < v->lives.other_count; i++) {
 		if (!part || !is_of_other_disk(v, v->lives.other[i].input->event))
 			line[count++] = v->lives.other[i];
 	}
@@ -1096,12 +1096,12 @@ void brief_events(const struct brief *b, const struct life_line *line, unsigned 
 {
 	struct life_line *listed = calloc(count + 1, sizeof *listed);
 	unsigned n = 0;
-	for (unsigned i = 0; listed && i < count; i++) {
+	for (unsigned i = 0; i < count; i++) {
 		if (is_listed(b->view, &line[i]))
 			listed[n++] = line[i];
 	}
 	print_rows(b, listed ? listed : line, listed ? n : count);
-	const unsigned corrections = listed && n < count ? count_corrections(line, count) : 0;
+	const unsigned corrections = n < count ? count_corrections(line, count) : 0;
 	if (corrections)
 		say(b, INK_PLAIN,
 		    dngettext("trac", "%u correction was made: trac show --detail lists it.",

@@ -56,9 +56,9 @@ void brief_alarms(const struct brief *b, int life);
 void brief_alarm(const struct brief *b, const struct alarm *a, bool device);
 /* Says which devices of the view were sent and have not arrived, the newest first. Returns how many
  * there are, or -1 (limbo.c). */
-int limbo_say(const struct brief *b, struct fault *f);
+int limbo_say(const struct brief *b);
 struct rows;
-/* Adds a row for each overdue device. Returns their number, or -1 if memory is short. */
+/* Adds a row for each overdue device. Returns their number. */
 int late_say(struct rows *r, const struct view *v);
 
 /* Prints the view for people: the answer in short, or with detail all that stands behind

@@ -48,7 +48,7 @@ int late_say(struct rows *r, const struct view *v)
 {
 	r->keys = "device,time,from,to,refused,reference";
 	struct late *late = calloc((size_t)v->lives.count + 1, sizeof *late);
-	const unsigned count = late ? find_late(v, late, r->as != ROWS_JSON) : 0;
+	const unsigned count = find_late(v, late, r->as != ROWS_JSON);
 	char name[NAME_TEXT], reference[REFERENCE_MAX];
 	for (unsigned i = 0; i < count; i++) {
 		const struct life_line *line = late[i].line;
@@ -67,15 +67,13 @@ int late_say(struct rows *r, const struct view *v)
 			 bundle_reference(view_entry(v, line), reference));
 	}
 	free(late);
-	return late ? (int)count : -1;
+	return (int)count;
 }
 
-int limbo_say(const struct brief *b, struct fault *f)
+int limbo_say(const struct brief *b)
 {
 	struct late *late = calloc((size_t)b->view->lives.count + 1, sizeof *late);
 	struct buffer text;
-	if (!late)
-		return fault_set(f, FAULT_IO, "no memory");
 	const unsigned count = find_late(b->view, late, true);
 	brief_tell_reach(b);
 	buffer_init(&text, BRIEF_TEXT_MAX);

@@ -54,13 +54,10 @@ static const char *region_here(const char *home, const Trac__MembersReply *r)
 	return region;
 }
 
-static int workshops_take(struct workshops *w, const struct gap_list *gaps, const char *region,
-			  struct fault *f)
+static void workshops_take(struct workshops *w, const struct gap_list *gaps, const char *region)
 {
 	const Trac__MembersReply *r = gaps->members->members;
 	w->at = calloc(r->n_member + 1, sizeof *w->at);
-	if (!w->at)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	for (size_t i = 0; i < r->n_member; i++) {
 		const Trac__MemberRow *row = r->member[i];
 		const Trac__Member *m = row->member;
@@ -72,7 +69,6 @@ static int workshops_take(struct workshops *w, const struct gap_list *gaps, cons
 		at->gaps = &gaps->at[i];
 		w->count += !*region || !strcmp(department_region(at->department), region);
 	}
-	return 0;
 }
 
 /* --- what they recorded --- */
@@ -187,7 +183,7 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 	       "devices handed over"), french);
 }
 
-/* The same as a text, which stays until the next call; "" if there is no memory. */
+/* The same as a text, which stays until the next call. */
 static const char *lacks_text(const struct workshop *w, bool french, struct buffer *room)
 {
 	buffer_reset(room);
@@ -291,7 +287,8 @@ int workshops_list(const struct workshops_request *q, struct rows *rows, struct 
 		goto out;
 	if (!q->region)
 		region = region_here(q->home, gaps.members->members);
-	if (workshops_take(&w, &gaps, region, f) < 0 || numbers_ask(q->home, &w, period, f) < 0
+	workshops_take(&w, &gaps, region);
+	if (numbers_ask(q->home, &w, period, f) < 0
 	    || (rows->as != ROWS_TEXT && stock_ask(q->home, &w, f) < 0))
 		goto out;
 	write_rows(rows, &w);

@@ -689,7 +689,8 @@ static int talk(struct scan *b, struct fault *f)
 	char *text;
 	size_t size;
 	enum talk_act act = TALK_ASK;
-	int rc = lines_open(&l, STDIN_FILENO, f);
+	lines_open(&l, STDIN_FILENO);
+	int rc = 0;
 	while (rc == 0 && act != TALK_QUIT) {
 		settle_kept(b);
 		prompt(b);
@@ -721,8 +722,6 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	static const char *const always[] = { "lot", "operator", "agreement", "commune" };
 	struct scan *b = calloc(1, sizeof *b);
 	int rc = 0;
-	if (!b)
-		return fault_set(f, FAULT_IO, "no memory");
 	b->c = c;
 	buffer_init(&b->out, FORM_TEXT_MAX);
 	b->talk.form.french = c->french;

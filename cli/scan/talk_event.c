@@ -298,7 +298,7 @@ void talk_kind_begin(struct talk *s, const struct kind *k, const struct form_now
 	    && (!is_unsent || fields_add(&s->form.event, "origin", "network", &f) == 0)) {
 		talk_advance(s, now, out);
 	} else {
-		form_append_line(out, _("Not enough memory. Record the pending events first."));
+		form_append_line(out, lang_fault(&f, (char[FAULT_TEXT_MAX]){ 0 }));
 		talk_drop_device(s);
 	}
 }

@@ -224,10 +224,7 @@ int batch_events(struct batch *b, struct fault *f)
 {
 	const uint32_t last = log_last(b->txn);
 	struct counting_range *counts = calloc((size_t)last + 1, sizeof *counts);
-	int rc = counts ? 0 : fault_set(f, FAULT_FULL,
-		"out of memory while computing the indicators");
-	if (rc == 0)
-		rc = standing_ranges(b->standing, b->txn, counts, f);
+	int rc = standing_ranges(b->standing, b->txn, counts, f);
 	if (rc == 0)
 		rc = check_logs(b, f);
 	for (uint32_t log = 1; rc == 0 && log <= last; log++)

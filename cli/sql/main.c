@@ -68,7 +68,7 @@ static int batch_begin(struct batch *b, struct sending *s, struct fault *f)
 	if (!b->block)
 		return -1;
 	b->seen = calloc((size_t)PQntuples(b->block) + 1, sizeof *b->seen);
-	return b->seen ? 0 : fault_set(f, FAULT_FULL, "out of memory while computing the indicators");
+	return 0;
 }
 
 /* VACUUM FULL keeps the deleted rows that an older snapshot can still see, so this waits for such

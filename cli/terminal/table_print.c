@@ -96,9 +96,9 @@ int table_print(struct text_table *t, FILE *out, struct fault *f)
 	table_line(t);
 	if (terminal)
 		fit(t, terminal);
-	const bool failed = t->text.failed;
-	if (!failed)
+	const int rc = buffer_check(&t->text, FAULT_WORDS("the table"), f);
+	if (rc == 0)
 		print_rows(t, out);
 	buffer_clear(&t->text);
-	return failed ? fault_set(f, FAULT_IO, "cannot print the table: out of memory") : 0;
+	return rc;
 }

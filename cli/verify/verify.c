@@ -105,7 +105,7 @@ static void say_signed_log(const struct context *c, const struct opened_bundle *
 	char size[NUMBER_TEXT], index[NUMBER_TEXT], key[KEY_TEXT];
 	struct said said;
 	if (!bundle_key_said(b, l->key->key, &said))
-		return;       /* no memory: the registry has the key from there */
+		return; /* cannot happen: the registry has the key from there */
 	fprintf(c->out, l->branch ?
 		_("proved: the log of %s has a second, conflicting version, with %s entries. It is "
 		  "signed by the key %s, which is in the network's list of members (statement %s). "
@@ -184,11 +184,9 @@ int verify_doubts(const struct view *v, const char *path, struct fault *f)
 {
 	struct completeness attested = { .missing = NULL };
 	struct claim claim;
-	int rc = claim_of_file(&claim, v, f);
-	if (rc == 0)
-		rc = completeness_read(&attested, &v->bundle, &claim, f);
-	if (rc == 0)
-		rc = defect_refuse(v, &attested, NULL, path, f);
+	claim_of_file(&claim, v);
+	completeness_read(&attested, &v->bundle, &claim);
+	int rc = defect_refuse(v, &attested, NULL, path, f);
 	completeness_clear(&attested);
 	free(claim.device);
 	return rc;
@@ -398,32 +396,30 @@ static void verify_say_short(const struct context *c, const struct view *v, cons
 
 /* --- names that were erased since the proof was made: only a node knows of them --- */
 
-/* The answer for all entries of a bundle; NULL: there is no node, or no memory. */
+/* The answer for all entries of a bundle; NULL: there is no node. */
 static Trac__Reply *gaps_of(const char *home, const struct opened_bundle *b)
 {
 	uint64_t *index = calloc(b->count + 1, sizeof *index);
 	Trac__Cleared *log = calloc(b->log_count + 1, sizeof *log);
 	Trac__Cleared **pointer = calloc(b->log_count + 1, sizeof *pointer);
 	Trac__Reply *r = NULL;
-	for (unsigned i = 0; index && i < b->count; i++)
+	for (unsigned i = 0; i < b->count; i++)
 		index[i] = b->entry[i].index;
-	for (unsigned i = 0; index && log && pointer && i < b->log_count; i++) {
+	for (unsigned i = 0; i < b->log_count; i++) {
 		trac__cleared__init(&log[i]);
 		log[i].origin = (char *)b->log[i].origin;
 		log[i].n_index = b->log[i].count;
 		log[i].index = index + b->log[i].first;
 		pointer[i] = &log[i];
 	}
-	if (index && log && pointer) {
-		Trac__GapsRequest body = TRAC__GAPS_REQUEST__INIT;
-		Trac__Request request = TRAC__REQUEST__INIT;
-		struct fault ignored;
-		body.n_log = b->log_count;
-		body.log = pointer;
-		request.body_case = TRAC__REQUEST__BODY_GAPS;
-		request.gaps = &body;
-		r = client_ask_once(home, &request, TRAC__REPLY__BODY_GAPS, &ignored);
-	}
+	Trac__GapsRequest body = TRAC__GAPS_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	struct fault ignored;
+	body.n_log = b->log_count;
+	body.log = pointer;
+	request.body_case = TRAC__REQUEST__BODY_GAPS;
+	request.gaps = &body;
+	r = client_ask_once(home, &request, TRAC__REPLY__BODY_GAPS, &ignored);
 	free(index);
 	free(log);
 	free(pointer);
@@ -605,9 +601,10 @@ static int answer(struct context *c, const struct arguments *a, const struct vie
 	struct fault doubt;
 	unsigned left_out = 0;
 	int rc = -1;
-	if (check_all_known(c, a, v, authority, &left_out, f) < 0 || claim_of_file(&claim, v, f) < 0
-	    || completeness_read(&attested, &v->bundle, &claim, f) < 0)
+	if (check_all_known(c, a, v, authority, &left_out, f) < 0)
 		goto out;
+	claim_of_file(&claim, v);
+	completeness_read(&attested, &v->bundle, &claim);
 	const bool sure = defect_refuse(v, &attested, NULL, path, &doubt) == 0
 			  && refuse_left_out(path, left_out, &doubt) == 0;
 	if (!c->json && !given(a, "detail"))

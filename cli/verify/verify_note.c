@@ -311,8 +311,6 @@ static int check_vkeys(const struct arguments *a, const struct fork_evidence *e,
 {
 	struct vkeys *keys = malloc(sizeof *keys);
 	int rc = -1;
-	if (!keys)
-		return fault_set(f, FAULT_FULL, "not enough memory for the keys");
 	if (verify_keys_read(a, keys, f) < 0)
 		goto out;
 	if (find_key(keys, &e->small, &by->small, f) < 0)
@@ -466,8 +464,6 @@ int verify_note_file(struct context *c, const struct arguments *a, struct fault 
 	struct vkeys *keys = malloc(sizeof *keys);
 	struct stat s;
 	int rc;
-	if (!keys)
-		return fault_set(f, FAULT_FULL, "not enough memory for the keys");
 	rc = verify_keys_read(a, keys, f);
 	if (rc == 0 && stat(path, &s) == 0 && S_ISDIR(s.st_mode))
 		rc = verify_tiles(c, path, keys, f);

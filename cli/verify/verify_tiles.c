@@ -185,9 +185,6 @@ static int add_head(struct tiled *t, const char *name, struct fault *f)
 						 "Verify them in several batches", TILED_HEADS_MAX);
 	if ((t->count & (t->count - 1)) == 0) {
 		more = realloc(t->head, (t->count ? 2 * t->count : 1) * sizeof *more);
-		if (!more)
-			return fault_set(f, FAULT_FULL,
-				"not enough memory for %u checkpoints", t->count);
 		t->head = more;
 	}
 	struct tiled_head *h = &t->head[t->count];
@@ -488,10 +485,8 @@ static int check_all(struct tiled *t, struct fault *f)
 			if (level == 0)
 				buffer_reset(&t->level[0]);
 			write_bytes(&t->level[level], hash.data, hash.size);
-			if (t->level[level].failed)
-				return fault_set(f, FAULT_FULL,
-					"not enough memory for the hashes at level %u of the log's "
-					"Merkle tree", level);
+			if (buffer_check(&t->level[level], FAULT_WORDS("the list"), f) < 0)
+				return -1;
 			t->tiles++;
 			if (level == 0 && on_leaves(t, &tile, f) < 0)
 				return -1;
@@ -553,8 +548,6 @@ int verify_tiles(struct context *c, const char *dir, const struct vkeys *keys, s
 {
 	struct tiled *t = calloc(1, sizeof *t);
 	int rc;
-	if (!t)
-		return fault_set(f, FAULT_FULL, "not enough memory to verify a log");
 	t->c = c;
 	t->dir = dir;
 	t->keys = keys;

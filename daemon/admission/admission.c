@@ -37,10 +37,6 @@ static const struct ledger_observer commits = { .members_changed = on_members_ch
 struct admission *admission_create(const struct admission_dependencies *d, struct fault *f)
 {
 	struct admission *self = malloc(sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*self = (struct admission){
 		.runtime = d->runtime,
 		.keys = d->keys,

@@ -51,9 +51,7 @@ int admission_write_application(struct admission *self, struct buffer *segment, 
 		usb_put_member_summary(self->usb, segment);
 	}
 	buffer_clear(&note);
-	if (rc == 0 && segment->failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory for a request");
-	return rc;
+	return rc < 0 ? -1 : buffer_check(segment, FAULT_WORDS("the file for the USB drive"), f);
 }
 
 bool admission_read_application(struct span segment, struct applicant *out)

@@ -451,8 +451,6 @@ static void on_work(void *ctx)
 int forwarding_create(struct admission *self, struct fault *f)
 {
 	struct forwarding *p = calloc(1, sizeof *p);
-	if (!p)
-		return fault_set(f, FAULT_FULL, "not enough memory for admission requests");
 	self->forwarding = p;
 	p->folder = p->applicants = -1;
 	job_init(&p->turn, self->runtime, "forward admissions", on_turn, self);

@@ -143,8 +143,6 @@ int invitations_open(struct admission *self, struct fault *f)
 	if (self->settings->role == TRAC__ROLE__WORKSHOP)
 		return 0;
 	struct invitations *all = calloc(1, sizeof *all);
-	if (!all)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	self->forwarding->invitations = all;
 	all->folder = folder_open(self->settings->home, FOLDER, f);
 	if (all->folder < 0)

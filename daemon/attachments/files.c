@@ -82,8 +82,6 @@ static int take_stock(void *ctx, const char *name)
 int files_open(struct attachments *self, struct fault *f)
 {
 	struct attachment_files *a = calloc(1, sizeof *a);
-	if (!a)
-		return fault_set(f, FAULT_FULL, "not enough memory for attachments");
 	self->files = a;
 	a->folder = folder_open(self->settings->home, FOLDER, f);
 	if (a->folder < 0)

@@ -51,8 +51,6 @@ static void on_turn(void *ctx);
 int transfer_create(struct attachments *self, struct fault *f)
 {
 	struct transfers *l = calloc(1, sizeof *l);
-	if (!l)
-		return fault_set(f, FAULT_FULL, "not enough memory for fetching files");
 	self->transfers = l;
 	l->wanted = -1;
 	job_init(&l->turn, self->runtime, "watch transfers of files", on_turn, self);

@@ -88,7 +88,7 @@ static void channel_fail(struct channel *c, const char *why)
 /* --- reading --- */
 
 /* Makes room for at least one more byte. */
-static int make_room(struct channel *c)
+static void make_room(struct channel *c)
 {
 	if (c->start > 0) {
 		memmove(c->data, c->data + c->start, c->used - c->start);
@@ -96,18 +96,15 @@ static int make_room(struct channel *c)
 		c->start = 0;
 	}
 	if (c->used < c->room)
-		return 0;
+		return;
 	size_t most = c->message_max + HEADER_SIZE;
 	size_t room = c->room ? 2 * c->room : READ_ROOM_FIRST;
 	if (room > most)
 		room = most;
 	assert(room > c->used);                /* a full buffer has a complete message */
 	uint8_t *data = realloc(c->data, room);
-	if (!data)
-		return -1;
 	c->data = data;
 	c->room = room;
-	return 0;
 }
 
 static void give_back_room(struct channel *c)
@@ -152,10 +149,7 @@ static void on_readable(evutil_socket_t fd, short what, void *arg)
 	/* channel_pause() may have woken us for messages that are already in the buffer */
 	if (hand_over(c) < 0 || c->paused)
 		return;
-	if (make_room(c) < 0) {
-		channel_fail(c, "not enough memory to read");
-		return;
-	}
+	make_room(c);
 	ssize_t got = read(fd, c->data + c->used, c->room - c->used);
 	if (got < 0 && (errno == EAGAIN || errno == EINTR))
 		return;
@@ -217,15 +211,14 @@ static void free_sent(const void *data, size_t size, void *memory)
 	free(memory);
 }
 
-/* Queues a copy of the bytes, or the memory of their owner if there is one. */
-static int queue_bytes(struct channel *c, struct span bytes, struct buffer *owner)
+static void queue_bytes(struct channel *c, struct span bytes, struct buffer *owner)
 {
-	if (!owner || bytes.size == 0)
-		return evbuffer_add(c->queue, bytes.data, bytes.size);
-	if (evbuffer_add_reference(c->queue, bytes.data, bytes.size, free_sent, owner->data) < 0)
-		return -1;
+	if (!owner || bytes.size == 0) {
+		evbuffer_add(c->queue, bytes.data, bytes.size);
+		return;
+	}
+	evbuffer_add_reference(c->queue, bytes.data, bytes.size, free_sent, owner->data);
 	buffer_init(owner, owner->max);
-	return 0;
 }
 
 static int send_message(struct channel *c, struct span bytes, struct buffer *owner, bool may_wait)
@@ -250,10 +243,9 @@ static int send_message(struct channel *c, struct span bytes, struct buffer *own
 	}
 	size_t head = done < HEADER_SIZE ? done : HEADER_SIZE;
 	const struct span rest = { bytes.data + (done - head), bytes.size - (done - head) };
-	if (evbuffer_add(c->queue, header + head, HEADER_SIZE - head) < 0 ||
-	    queue_bytes(c, rest, owner) < 0)
-		channel_fail(c, "not enough memory to send");   /* a part may be queued: unusable */
-	else if (queued == 0)
+	evbuffer_add(c->queue, header + head, HEADER_SIZE - head);
+	queue_bytes(c, rest, owner);
+	if (queued == 0)
 		event_add(c->writing, NULL);
 	return 0;
 }
@@ -302,17 +294,12 @@ struct channel *channel_create(struct event_base *base, int fd, size_t message_m
 	assert(base && calls->message && calls->closed);
 	assert(queue_max >= message_max + HEADER_SIZE);
 	struct channel *c = calloc(1, sizeof *c);
-	if (!c) {
-		close(fd);
-		return NULL;
-	}
 	*c = (struct channel){ .calls = *calls, .fd = fd, .message_max = message_max,
 			       .queue_max = queue_max };
 	c->queue = evbuffer_new();
 	c->reading = event_new(base, fd, EV_READ | EV_PERSIST, on_readable, c);
 	c->writing = event_new(base, fd, EV_WRITE | EV_PERSIST, on_writable, c);
-	if (!c->queue || !c->reading || !c->writing || evutil_make_socket_nonblocking(fd) < 0 ||
-	    event_add(c->reading, NULL) < 0) {
+	if (evutil_make_socket_nonblocking(fd) < 0 || event_add(c->reading, NULL) < 0) {
 		channel_free(c);
 		return NULL;
 	}

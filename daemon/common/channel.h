@@ -26,8 +26,8 @@ struct channel_calls {
 	void *ctx;
 };
 
-/* Creates a channel that owns fd, a connected stream socket, and makes it non-blocking. NULL: no
- * memory; fd is closed. */
+/* Creates a channel that owns fd, a connected stream socket, and makes it non-blocking. NULL: fd is
+ * not usable, and is closed. */
 struct channel *channel_create(struct event_base *base, int fd, size_t message_max,
 			       size_t queue_max, const struct channel_calls *calls);
 void channel_destroy(struct channel *c);     /* NULL is allowed; queued bytes are lost */

@@ -56,15 +56,12 @@ static void on_time(evutil_socket_t none, short what, void *arg)
 	}
 }
 
-int guests_open(struct guests *all, struct event_base *base)
+void guests_open(struct guests *all, struct event_base *base)
 {
 	for (unsigned i = 0; i < GUESTS_MAX; i++) {
 		struct guest *g = &all->guest[i];
 		*g = (struct guest){ .all = all, .life = event_new(base, -1, 0, on_time, g) };
-		if (!g->life)
-			return -1;
 	}
-	return 0;
 }
 
 /*

@@ -38,8 +38,8 @@ struct guests {
 	bool is_full;                  /* connections are not accepted */
 };
 
-/* Makes the places; what comes before them is set already. -1: no memory. */
-int guests_open(struct guests *g, struct event_base *base);
+/* Makes the places; what comes before them is set already. */
+void guests_open(struct guests *g, struct event_base *base);
 /* Watches a stream that is made for a connection just now, in the callback of evhttp_set_bevcb().
  * Returns it. */
 struct bufferevent *guests_add(struct guests *g, struct bufferevent *stream);

@@ -291,8 +291,7 @@ static int close_calls(enum sandbox_role role, struct fault *f)
 	};
 	struct filter filter = { .ctx = seccomp_init(SCMP_ACT_ERRNO(ENOSYS)) };
 	if (!filter.ctx)
-		return fault_set(f, FAULT_FULL, "sandbox: not enough memory for the system call "
-						"filter");
+		return fault_set(f, FAULT_FULL, "sandbox: cannot create the system call filter");
 	sigaction(SIGSYS, &end, NULL);
 	allow_role(&filter, role);
 	for (unsigned i = 0; i < FORBIDDEN; i++)

@@ -29,15 +29,13 @@ struct announcer {
 struct announcer *announce_create(struct context *ctx, struct peer_views *views)
 {
 	struct announcer *a = arena_calloc(ctx->memory, sizeof *a);
-	if (a)
-		*a = (struct announcer){ ctx, views, .lazy_ms = NEVER, .cosignatures_ms = NEVER };
+	*a = (struct announcer){ ctx, views, .lazy_ms = NEVER, .cosignatures_ms = NEVER };
 	return a;
 }
 
-bool announce_attach(struct connection *c)
+void announce_attach(struct connection *c)
 {
 	c->announce = arena_calloc(c->memory, sizeof *c->announce);
-	return c->announce != NULL;
 }
 
 void announce_detach(struct connection *c)
@@ -59,9 +57,9 @@ static bool is_owed(const struct connection *c, uint32_t row)
 static void set_owed(const struct announcer *a, struct connection *c, uint32_t row, bool value)
 {
 	struct announce_peer *p = c->announce;
-	if (value == is_owed(c, row)
-	    || !ARRAY_EXTEND(p->is_owed, p->rows, log_table_count(a->ctx->logs)))
+	if (value == is_owed(c, row))
 		return;
+	ARRAY_EXTEND(p->is_owed, p->rows, log_table_count(a->ctx->logs));
 	p->is_owed[row] = value;
 	p->owed_count += value ? 1u : -1u;
 }
@@ -77,8 +75,10 @@ static bool send_log_effect(struct announcer *a, struct connection *c, enum goss
 			    uint32_t row)
 {
 	const struct log_id *log = &log_table_row(a->ctx->logs, row)->id;
-	return rate_limit_take(&c->limits, RATE_CHECKPOINTS, a->ctx->now_ms)
-	       && output_add(a->ctx, (struct gossip_effect){ type, c->id, .log = *log });
+	if (!rate_limit_take(&c->limits, RATE_CHECKPOINTS, a->ctx->now_ms))
+		return false;
+	output_add(a->ctx, (struct gossip_effect){ type, c->id, .log = *log });
+	return true;
 }
 
 static bool send_checkpoint(struct announcer *a, struct connection *c, uint32_t row)

@@ -11,7 +11,7 @@
 #include "daemon/gossip/peer_view.h"
 
 struct announcer *announce_create(struct context *ctx, struct peer_views *views);
-bool announce_attach(struct connection *c);
+void announce_attach(struct connection *c);
 void announce_detach(struct connection *c);
 
 /* Resets the budget of checkpoints that one step may send. */

@@ -35,18 +35,16 @@ struct claims {
 struct claims *claims_create(struct context *ctx)
 {
 	struct claims *cl = arena_calloc(ctx->memory, sizeof *cl);
-	if (!cl)
-		return NULL;
 	cl->ctx = ctx;
 	cl->facts.first_report_ms = cl->facts.first_receiver_ms = NEVER;
 	cl->facts.enough_reports_ms = NEVER;
-	return LOG_TABLE_ADD_COLUMN(ctx->logs, cl->claimant) ? cl : NULL;
+	LOG_TABLE_ADD_COLUMN(ctx->logs, cl->claimant);
+	return cl;
 }
 
-bool claims_attach(struct connection *c)
+void claims_attach(struct connection *c)
 {
 	c->claims = arena_calloc(c->memory, sizeof *c->claims);
-	return c->claims != NULL;
 }
 
 const struct claims_facts *claims_facts(const struct claims *cl)

@@ -38,7 +38,7 @@ struct claims_facts {
 };
 
 struct claims *claims_create(struct context *ctx);
-bool claims_attach(struct connection *c);
+void claims_attach(struct connection *c);
 
 const struct claims_facts *claims_facts(const struct claims *cl);
 const struct claim *claims_of(const struct connection *c);

@@ -22,9 +22,9 @@ struct cosign_timer *cosign_timer_create(struct context *ctx, const struct own_l
 					 bool is_cosigner)
 {
 	struct cosign_timer *t = arena_calloc(ctx->memory, sizeof *t);
-	if (t)
-		*t = (struct cosign_timer){ ctx, own, is_cosigner, .next_ms = NEVER };
-	return t && LOG_TABLE_ADD_COLUMN(ctx->logs, t->due_ms) ? t : NULL;
+	*t = (struct cosign_timer){ ctx, own, is_cosigner, .next_ms = NEVER };
+	LOG_TABLE_ADD_COLUMN(ctx->logs, t->due_ms);
+	return t;
 }
 
 /* Returns this hub's bit in a set of cosigners, or 0 if its cosignatures do not count. */

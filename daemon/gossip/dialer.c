@@ -33,8 +33,6 @@ struct dialer *dialer_create(struct context *ctx, unsigned hubs_to_dial)
 {
 	assert(hubs_to_dial <= DIALS_MAX);
 	struct dialer *d = arena_calloc(ctx->memory, sizeof *d);
-	if (!d)
-		return NULL;
 	d->ctx = ctx;
 	d->count = hubs_to_dial;
 	for (unsigned i = 0; i < d->count; i++)
@@ -185,9 +183,10 @@ int64_t dialer_run(struct dialer *d)
 {
 	if (d->ctx->now_ms >= d->due_ms)
 		choose(d);
-	if (d->needs_update
-	    && output_add(d->ctx, (struct gossip_effect){ .type = GOSSIP_DO_UPDATE_DIALS }))
+	if (d->needs_update) {
+		output_add(d->ctx, (struct gossip_effect){ .type = GOSSIP_DO_UPDATE_DIALS });
 		d->needs_update = false;
+	}
 	return d->due_ms;
 }
 

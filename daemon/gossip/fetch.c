@@ -42,9 +42,9 @@ struct fetcher *fetch_create(struct context *ctx, struct wants *wants,
 			     const struct log_scope *scope, const struct own_log_machine *own)
 {
 	struct fetcher *f = arena_calloc(ctx->memory, sizeof *f);
-	if (f)
-		*f = (struct fetcher){ ctx, wants, scope, own, .replan_ms = NEVER };
-	return f && LOG_TABLE_ADD_COLUMN(ctx->logs, f->log) ? f : NULL;
+	*f = (struct fetcher){ ctx, wants, scope, own, .replan_ms = NEVER };
+	LOG_TABLE_ADD_COLUMN(ctx->logs, f->log);
+	return f;
 }
 
 static const struct gossip_log_state *stored(const struct fetcher *f, uint32_t row)
@@ -175,10 +175,7 @@ int fetch_receive_frame(struct fetcher *f, struct connection *c, const struct go
 	adapt_frame_size(f, &want, frame->frame.count);
 	const struct gossip_effect store = { GOSSIP_DO_STORE_ENTRIES, c->id, frame->frame.log,
 					     .message = frame };
-	if (!output_add(ctx, store)) {
-		fetch_restart(f, want.row);
-		return 0;
-	}
+	output_add(ctx, store);
 	ctx->counters.frames_in++;
 	f->log[want.row].last_frame_ms = ctx->now_ms;
 	/* Of the two branches of a fork, this peer has the wanted one. */
@@ -199,8 +196,7 @@ void fetch_receive_refusal(struct fetcher *f, struct connection *c, const struct
 	}
 	const struct gossip_effect check = { GOSSIP_DO_CHECK_PROOF, c->id, proof->proof.log,
 					     .message = proof };
-	if (!output_add(f->ctx, check))
-		return;
+	output_add(f->ctx, check);
 	/* Of a forked log, the peer's branch is fetched next, unless the current one has begun. */
 	const struct gossip_log_state *log = stored(f, row);
 	const bool wants_its_branch = log->fork_level && log->held == log->proved;

@@ -28,9 +28,9 @@ struct fork_search {
 struct fork_search *fork_search_create(struct context *ctx)
 {
 	struct fork_search *s = arena_calloc(ctx->memory, sizeof *s);
-	if (s)
-		s->ctx = ctx;
-	return s && LOG_TABLE_ADD_COLUMN(ctx->logs, s->search) ? s : NULL;
+	s->ctx = ctx;
+	LOG_TABLE_ADD_COLUMN(ctx->logs, s->search);
+	return s;
 }
 
 void fork_search_handle_change(struct fork_search *s, uint32_t row,
@@ -147,10 +147,11 @@ void fork_search_run(struct fork_search *s)
 			continue;
 		const uint64_t first = log->state.proved,
 			       second = log_table_state(logs, log->other_branch)->proved;
-		if (first > 0 && second > 0 && first + second != s->search[row].compared
-		    && output_add(s->ctx, (struct gossip_effect){ GOSSIP_DO_COMPARE_BRANCHES,
-								  .log = log->id }))
+		if (first > 0 && second > 0 && first + second != s->search[row].compared) {
+			output_add(s->ctx, (struct gossip_effect){ GOSSIP_DO_COMPARE_BRANCHES,
+								   .log = log->id });
 			s->search[row].compared = first + second;
+		}
 	}
 	s->has_changed = false;
 }

@@ -46,15 +46,14 @@ struct gossip_config {
 	uint64_t own_watermark, members_watermark;
 };
 
-/* Returns NULL if memory is short. The registry is borrowed. It may grow between steps, which the
- * host reports with GOSSIP_ON_MEMBERS. */
+/* The registry is borrowed. It may grow between steps, which the host reports with
+ * GOSSIP_ON_MEMBERS. */
 struct gossip_node *gossip_create(const struct gossip_config *config,
 				  const struct registry *registry);
 void gossip_destroy(struct gossip_node *n);
 
 /* Handles one event, and replaces the contents of `out` with the effects. The effects may point
- * into the event. If memory is short, an effect is omitted, and the work is retried after a
- * timeout. */
+ * into the event. */
 void gossip_step(struct gossip_node *n, const struct gossip_event *event,
 		 struct gossip_effects *out);
 

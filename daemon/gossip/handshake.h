@@ -18,7 +18,7 @@
 struct handshake *handshake_create(struct context *ctx, uint64_t seed,
 				   const struct log_scope *scope, const struct claims *claims,
 				   const struct own_log_machine *own);
-bool handshake_attach(struct connection *c);
+void handshake_attach(struct connection *c);
 
 /* --- admission --- */
 

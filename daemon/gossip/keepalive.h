@@ -14,7 +14,7 @@
 #define KEEPALIVE_CHALLENGE_MS 15000
 
 struct keepalive *keepalive_create(struct context *ctx);
-bool keepalive_attach(const struct context *ctx, struct connection *c);
+void keepalive_attach(const struct context *ctx, struct connection *c);
 
 /* Call it for every accepted message, before the functions for its type. */
 void keepalive_note_message(const struct context *ctx, struct connection *c);

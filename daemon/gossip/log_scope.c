@@ -23,8 +23,6 @@ struct log_scope {
 struct log_scope *log_scope_create(struct context *ctx, const struct gossip_config *config)
 {
 	struct log_scope *s = arena_calloc(ctx->memory, sizeof *s);
-	if (!s)
-		return NULL;
 	s->ctx = ctx;
 	s->is_limited = config->has_limited_scope;
 	s->wants_limited = config->has_limited_scope || config->wants_limited_scope;

@@ -34,27 +34,24 @@ struct log_table {
 	bool is_summary_valid;
 };
 
-static bool extend(struct column *c, unsigned capacity)
+static void extend(struct column *c, unsigned capacity)
 {
-	return c->capacity >= capacity
-	       || array_extend(c->array, &c->capacity, capacity, c->item_size);
+	if (c->capacity < capacity)
+		array_extend(c->array, &c->capacity, capacity, c->item_size);
 }
 
-bool log_table_add_column(struct log_table *t, void *array, size_t item_size)
+void log_table_add_column(struct log_table *t, void *array, size_t item_size)
 {
 	assert(t->column_count < COLUMNS_MAX);
 	t->column[t->column_count] = (struct column){ array, item_size, 0 };
-	return extend(&t->column[t->column_count++], t->capacity);
+	extend(&t->column[t->column_count++], t->capacity);
 }
 
-static bool double_capacity(struct log_table *t)
+static void double_capacity(struct log_table *t)
 {
-	for (unsigned i = 0; i < t->column_count; i++) {
-		if (!extend(&t->column[i], 2 * t->capacity))
-			return false;
-	}
+	for (unsigned i = 0; i < t->column_count; i++)
+		extend(&t->column[i], 2 * t->capacity);
 	t->capacity *= 2;
-	return true;
 }
 
 static int compare_at(const struct log_table *t, unsigned position, const struct log_id *id)
@@ -83,37 +80,32 @@ uint32_t log_table_find(const struct log_table *t, const struct log_id *id)
 								       : NO_ROW;
 }
 
-/* Sets the author of a log, and adds its row if necessary. Returns false if memory is short. */
-static bool add_log(struct log_table *t, const struct log_id *id, uint32_t author)
+/* Sets the author of a log, and adds its row if necessary. */
+static void add_log(struct log_table *t, const struct log_id *id, uint32_t author)
 {
 	const uint32_t existing = log_table_find(t, id);
 	if (existing != NO_ROW) {
 		t->row[existing].author = author;
-		return true;
+		return;
 	}
-	if (t->count == t->capacity && !double_capacity(t))
-		return false;
+	if (t->count == t->capacity)
+		double_capacity(t);
 	const unsigned position = search(t, id);
 	memmove(&t->sorted[position + 1], &t->sorted[position],
 		(t->count - position) * sizeof *t->sorted);
 	t->sorted[position] = t->count;
 	t->row[t->count++] =
 		(struct log_row){ .id = *id, .author = author, .other_branch = NO_ROW };
-	return true;
 }
 
 struct log_table *log_table_create(struct context *ctx)
 {
 	struct log_table *t = arena_calloc(ctx->memory, sizeof *t);
-	if (!t)
-		return NULL;
 	t->registry = ctx->registry;
 	t->capacity = FIRST_CAPACITY;
-	if (!LOG_TABLE_ADD_COLUMN(t, t->row) || !LOG_TABLE_ADD_COLUMN(t, t->sorted)
-	    || !LOG_TABLE_ADD_COLUMN(t, t->summary.item)) {
-		log_table_destroy(t);
-		return NULL;
-	}
+	LOG_TABLE_ADD_COLUMN(t, t->row);
+	LOG_TABLE_ADD_COLUMN(t, t->sorted);
+	LOG_TABLE_ADD_COLUMN(t, t->summary.item);
 	add_log(t, registry_log(t->registry), NO_MEMBER);
 	add_log(t, &ctx->own_log, NO_MEMBER);
 	assert(log_table_find(t, &ctx->own_log) == ROW_OWN);
@@ -135,15 +127,12 @@ bool log_table_add_members(struct log_table *t)
 	bool is_fork_closed = false;
 	t->cosigners = cosign_marks_all(r);
 	t->is_summary_valid = false;
-	for (; t->member_count < registry_count(r); t->member_count++) {
-		if (!add_log(t, &registry_member(r, t->member_count)->log, t->member_count))
-			return false;
-	}
+	for (; t->member_count < registry_count(r); t->member_count++)
+		add_log(t, &registry_member(r, t->member_count)->log, t->member_count);
 	for (; t->closed_count < registry_closed_count(r); t->closed_count++) {
 		const struct closed_log *closed = registry_closed(r, t->closed_count);
-		if (!add_log(t, &closed->log, closed->member)
-		    || !add_log(t, &registry_member(r, closed->member)->log, closed->member))
-			break;
+		add_log(t, &closed->log, closed->member);
+		add_log(t, &registry_member(r, closed->member)->log, closed->member);
 		is_fork_closed |= t->row[log_table_find(t, &closed->log)].other_branch != NO_ROW;
 	}
 	return is_fork_closed || log_table_lacks_any_final(t);
@@ -154,8 +143,9 @@ static void add_second_branch(struct log_table *t, uint32_t row)
 	struct log_id id;
 	evidence_branch_id(&t->row[row].id, &id);
 	/* The id may have its row already, or be that of a real log by chance. */
-	if (log_table_find(t, &id) != NO_ROW || !add_log(t, &id, t->row[row].author))
+	if (log_table_find(t, &id) != NO_ROW)
 		return;
+	add_log(t, &id, t->row[row].author);
 	t->row[row].other_branch = t->count - 1;
 	t->row[t->count - 1].other_branch = row;
 	t->row[t->count - 1].is_second_branch = true;
@@ -303,7 +293,6 @@ const struct log_summary *log_table_summarise(struct log_table *t)
 		write_digest_input(&input, &s);
 	}
 	hash_bytes(input.data ? input.data : (const uint8_t *)"", input.used, &summary->digest);
-	/* Without memory the digest is wrong, which only causes an exchange of summaries. */
 	t->is_summary_valid = !input.failed;
 	buffer_clear(&input);
 	return summary;

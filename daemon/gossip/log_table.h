@@ -23,17 +23,16 @@ struct log_row {
 	struct gossip_log_state state;
 };
 
-/* Creates the first two rows. Returns NULL if memory is short. */
+/* Creates the first two rows. */
 struct log_table *log_table_create(struct context *ctx);
 void log_table_destroy(struct log_table *t);
 
-/* Makes *array an array by row, which the table extends with zeros, moves and frees. Returns false
- * if memory is short. */
+/* Makes *array an array by row, which the table extends with zeros, moves and frees. */
 #define LOG_TABLE_ADD_COLUMN(t, array) log_table_add_column(t, &(array), sizeof *(array))
-bool log_table_add_column(struct log_table *t, void *array, size_t item_size);
+void log_table_add_column(struct log_table *t, void *array, size_t item_size);
 
-/* Adds rows for the new members and epochs of the registry, as far as memory allows. Returns true
- * if a new epoch has closed a forked log. */
+/* Adds rows for the new members and epochs of the registry. Returns true if a new epoch has closed
+ * a forked log. */
 bool log_table_add_members(struct log_table *t);
 /* Records the stored state of a log. A fork adds a row for the second branch. The fork level never
  * decreases, except to 0, which ends the fork and empties that row. */

@@ -10,7 +10,7 @@
  *	status.c    the queries of status.h
  *
  * PART_create() allocates a part's state from the node's arena, and PART_attach() its state for a
- * connection from that connection's arena. Both fail only if memory is short.
+ * connection from that connection's arena.
  */
 #ifndef TRAC_GOSSIP_NODE_H
 #define TRAC_GOSSIP_NODE_H

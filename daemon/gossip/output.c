@@ -55,16 +55,14 @@ void *output_allocate(struct context *ctx, size_t size)
 	return effects->memory ? arena_alloc(effects->memory, size) : NULL;
 }
 
-bool output_add(struct context *ctx, struct gossip_effect effect)
+void output_add(struct context *ctx, struct gossip_effect effect)
 {
 	struct gossip_effects *effects = ctx->output->effects;
-	if (!ARRAY_MORE(effects->item, effects->count, effects->capacity))
-		return false;
+	ARRAY_MORE(effects->item, effects->count, effects->capacity);
 	effects->item[effects->count++] = effect;
 	ctx->counters.messages_out += effect.type == GOSSIP_DO_SEND
 				      || effect.type == GOSSIP_DO_SEND_CHECKPOINT
 				      || effect.type == GOSSIP_DO_SEND_EVIDENCE;
-	return true;
 }
 
 bool output_send(struct context *ctx, uint32_t connection, const struct gossip *message)
@@ -73,8 +71,8 @@ bool output_send(struct context *ctx, uint32_t connection, const struct gossip *
 	if (!copy)
 		return false;
 	*copy = *message;
-	return output_add(ctx,
-			  (struct gossip_effect){ GOSSIP_DO_SEND, connection, .message = copy });
+	output_add(ctx, (struct gossip_effect){ GOSSIP_DO_SEND, connection, .message = copy });
+	return true;
 }
 
 static void add_with_error(struct context *ctx, struct gossip_effect effect, const struct fault *f)

@@ -1,6 +1,5 @@
 /*
- * Collects the effects of the current step. The functions that return bool return false if memory
- * is short, and the effect is then omitted.
+ * Collects the effects of the current step.
  */
 #ifndef TRAC_GOSSIP_OUTPUT_H
 #define TRAC_GOSSIP_OUTPUT_H
@@ -16,7 +15,7 @@ void output_begin(struct context *ctx, struct gossip_effects *effects);
 void *output_allocate(struct context *ctx, size_t size);
 
 /* Appends a copy of the effect. The data to which the effect points must outlive the step. */
-bool output_add(struct context *ctx, struct gossip_effect effect);
+void output_add(struct context *ctx, struct gossip_effect effect);
 /* These two copy the message or the error. */
 bool output_send(struct context *ctx, uint32_t connection, const struct gossip *message);
 void output_close(struct context *ctx, uint32_t connection, const struct fault *reason);

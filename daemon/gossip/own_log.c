@@ -11,7 +11,6 @@
 #define SIGNATURE_INTERVAL_MS 50
 /* The pause after a failure, such as a full disk. Each attempt hashes all unsigned entries. */
 #define RETRY_MS 10000
-#define OUT_OF_MEMORY_MS 50
 /* The checkpoints of a peer arrive within this time of its hello message. */
 #define CHECKPOINTS_WAIT_MS 10000
 /* After its quarantine, a server waits this long for absent members, which may never connect. */
@@ -61,8 +60,6 @@ static void begin_uncertainty(struct own_log_machine *o)
 struct own_log_machine *own_log_create(struct context *ctx, const struct gossip_config *config)
 {
 	struct own_log_machine *o = arena_calloc(ctx->memory, sizeof *o);
-	if (!o)
-		return NULL;
 	*o = (struct own_log_machine){ .ctx = ctx, .move_ms = NEVER };
 	o->facts.state = config->starts_in_quarantine ? OWN_LOG_MOVING : OWN_LOG_ACTIVE;
 	/* No peer could return the lost entries of a standalone node. */
@@ -112,9 +109,9 @@ static bool step(struct own_log_machine *o, enum own_log_input input)
 	return false;
 }
 
-static bool request_move(struct own_log_machine *o)
+static void request_move(struct own_log_machine *o)
 {
-	return output_add(o->ctx, (struct gossip_effect){ .type = GOSSIP_DO_HOLD });
+	output_add(o->ctx, (struct gossip_effect){ .type = GOSSIP_DO_HOLD });
 }
 
 static void begin_quarantine(struct own_log_machine *o)
@@ -290,8 +287,7 @@ void own_log_handle_failure(struct own_log_machine *o, enum gossip_effect_type e
 int64_t own_log_sign(struct own_log_machine *o)
 {
 	struct context *ctx = o->ctx;
-	if (!output_add(ctx, (struct gossip_effect){ GOSSIP_DO_SIGN, .log = ctx->own_log }))
-		return ctx->now_ms + OUT_OF_MEMORY_MS;
+	output_add(ctx, (struct gossip_effect){ GOSSIP_DO_SIGN, .log = ctx->own_log });
 	o->facts.has_signed = true;
 	o->facts.next_signature_ms = ctx->now_ms + SIGNATURE_INTERVAL_MS;
 	return o->facts.next_signature_ms;
@@ -299,8 +295,7 @@ int64_t own_log_sign(struct own_log_machine *o)
 
 int64_t own_log_resume(struct own_log_machine *o)
 {
-	if (!output_add(o->ctx, (struct gossip_effect){ .type = GOSSIP_DO_RESUME }))
-		return o->ctx->now_ms + OUT_OF_MEMORY_MS;
+	output_add(o->ctx, (struct gossip_effect){ .type = GOSSIP_DO_RESUME });
 	step(o, OWN_LOG_RESTORED);
 	o->facts.retry_ms = 0;
 	return NEVER;
@@ -308,7 +303,9 @@ int64_t own_log_resume(struct own_log_machine *o)
 
 int64_t own_log_retry_move(struct own_log_machine *o)
 {
-	if (o->move_ms <= o->ctx->now_ms)
-		o->move_ms = request_move(o) ? NEVER : o->ctx->now_ms + OUT_OF_MEMORY_MS;
+	if (o->move_ms <= o->ctx->now_ms) {
+		request_move(o);
+		o->move_ms = NEVER;
+	}
 	return o->move_ms;
 }

@@ -25,15 +25,13 @@ struct peer_views {
 struct peer_views *peer_view_create(struct context *ctx)
 {
 	struct peer_views *v = arena_calloc(ctx->memory, sizeof *v);
-	if (v)
-		v->ctx = ctx;
+	v->ctx = ctx;
 	return v;
 }
 
-bool peer_view_attach(struct connection *c)
+void peer_view_attach(struct connection *c)
 {
 	c->view = arena_calloc(c->memory, sizeof *c->view);
-	return c->view != NULL;
 }
 
 void peer_view_detach(struct connection *c)
@@ -48,8 +46,8 @@ void peer_view_detach(struct connection *c)
 static void store(struct peer_views *v, struct connection *c, uint32_t row, struct peer_log log)
 {
 	const unsigned rows = log_table_count(v->ctx->logs);
-	if (ARRAY_EXTEND(c->view->log, c->view->log_count, rows))
-		c->view->log[row] = log;
+	ARRAY_EXTEND(c->view->log, c->view->log_count, rows);
+	c->view->log[row] = log;
 }
 
 /* Stores what the peer itself has stated. */
@@ -99,8 +97,8 @@ void peer_view_record_summary(struct peer_views *v, struct connection *c, uint32
 		log.cosigners = 0;
 	}
 	store_report(v, c, row, log);
-	if (ARRAY_EXTEND(c->view->is_listed, c->view->listed_count, rows))
-		c->view->is_listed[row] = true;
+	ARRAY_EXTEND(c->view->is_listed, c->view->listed_count, rows);
+	c->view->is_listed[row] = true;
 	peer_view_record_fork(v, c, row, theirs->forked);
 }
 
@@ -144,9 +142,10 @@ static uint64_t fork_level_of(const struct connection *c, uint32_t row)
 void peer_view_record_fork(struct peer_views *v, struct connection *c, uint32_t row, uint64_t level)
 {
 	const unsigned rows = log_table_count(v->ctx->logs);
-	if (level > fork_level_of(c, row)
-	    && ARRAY_EXTEND(c->view->fork_level, c->view->fork_count, rows))
+	if (level > fork_level_of(c, row)) {
+		ARRAY_EXTEND(c->view->fork_level, c->view->fork_count, rows);
 		c->view->fork_level[row] = level;
+	}
 }
 
 void peer_view_forget_fork(struct peer_views *v, uint32_t row)

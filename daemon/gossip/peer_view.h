@@ -1,7 +1,6 @@
 /*
  * What each peer knows of each log, according to the messages that were exchanged with it. The view
- * needs 25 bytes for each connection and log. If memory is short, a fact is not recorded, which
- * only causes a repeated message.
+ * needs 25 bytes for each connection and log.
  */
 #ifndef TRAC_GOSSIP_PEER_VIEW_H
 #define TRAC_GOSSIP_PEER_VIEW_H
@@ -15,7 +14,7 @@ struct peer_log {
 /* Creates the state that outlives the connections: the part of the own log that each member has
  * reported to hold. */
 struct peer_views *peer_view_create(struct context *ctx);
-bool peer_view_attach(struct connection *c);
+void peer_view_attach(struct connection *c);
 void peer_view_detach(struct connection *c);
 
 /* Records that the peer is asked for its summary. Returns false if it still owes an answer. */

@@ -165,12 +165,11 @@ static void store_checkpoint(struct gossip_node *n, struct connection *c, const 
 	if (!checkpoint)
 		return;
 	*checkpoint = *parsed;
-	if (!output_add(&n->ctx, (struct gossip_effect){ .type = GOSSIP_DO_STORE_CHECKPOINT,
-							 .connection = c->id,
-							 .log = log->id,
-							 .message = m,
-							 .checkpoint = checkpoint }))
-		return;
+	output_add(&n->ctx, (struct gossip_effect){ .type = GOSSIP_DO_STORE_CHECKPOINT,
+						    .connection = c->id,
+						    .log = log->id,
+						    .message = m,
+						    .checkpoint = checkpoint });
 	n->ctx.counters.checkpoints_in++;
 	if (row != ROW_OWN)
 		return;

@@ -68,8 +68,7 @@ bool serve_entries(struct context *ctx, struct connection *c, const struct gossi
 					    .end = want->want.end,
 					    .tree_size = want->want.tree_size,
 					    .mark = want->want.mark };
-	if (!output_add(ctx, send))
-		return false;
+	output_add(ctx, send);
 	if (row == ROW_OWN && send.end > c->traffic.own_sent)
 		c->traffic.own_sent = send.end;
 	c->traffic.frames_out++;

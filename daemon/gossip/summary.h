@@ -7,7 +7,7 @@
 
 #include "daemon/gossip/log_scope.h"
 
-bool summary_attach(struct connection *c);
+void summary_attach(struct connection *c);
 
 void summary_begin_exchange(struct connection *c);
 /* Returns true if summaries for this peer list only some logs, so that digests cannot be

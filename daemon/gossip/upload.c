@@ -27,10 +27,9 @@ struct upload {
 	int64_t pause_until_ms;
 };
 
-bool upload_attach(struct connection *c)
+void upload_attach(struct connection *c)
 {
 	c->upload = arena_calloc(c->memory, sizeof *c->upload);
-	return c->upload != NULL;
 }
 
 static bool is_upload(const struct context *ctx, const struct connection *c, uint32_t row)

@@ -14,7 +14,7 @@
 
 #include "daemon/gossip/wants.h"
 
-bool upload_attach(struct connection *c);
+void upload_attach(struct connection *c);
 
 /* Returns how many of `count` entries the next want may request. 0 means to await a frame. */
 uint32_t upload_limit_want(const struct context *ctx, struct connection *c, uint32_t row,

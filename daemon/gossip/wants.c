@@ -40,17 +40,15 @@ struct wants {
 struct wants *wants_create(struct context *ctx)
 {
 	struct wants *w = arena_calloc(ctx->memory, sizeof *w);
-	if (w)
-		w->ctx = ctx;
-	return w && LOG_TABLE_ADD_COLUMN(ctx->logs, w->needed) ? w : NULL;
+	w->ctx = ctx;
+	LOG_TABLE_ADD_COLUMN(ctx->logs, w->needed);
+	return w;
 }
 
-bool wants_attach(const struct context *ctx, struct connection *c)
+void wants_attach(const struct context *ctx, struct connection *c)
 {
 	c->wants = arena_calloc(c->memory, sizeof *c->wants);
-	if (c->wants)
-		c->wants->progress_ms = ctx->now_ms;
-	return c->wants != NULL;
+	c->wants->progress_ms = ctx->now_ms;
 }
 
 /* --- adding and removing --- */

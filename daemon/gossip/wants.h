@@ -21,7 +21,7 @@ struct want {
 };
 
 struct wants *wants_create(struct context *ctx);
-bool wants_attach(const struct context *ctx, struct connection *c);
+void wants_attach(const struct context *ctx, struct connection *c);
 
 /* Requests entries of a log's target checkpoint. Returns false if no slot is free. */
 bool wants_send(struct wants *w, struct connection *c, uint32_t row, uint64_t start, uint64_t end);

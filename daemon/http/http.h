@@ -25,7 +25,7 @@
 #include "proto/base/limits.h"
 
 #define HEADERS_MAX 8192
-#define BODY_MAX 65536           /* requests to a witness have less than 36 KiB */
+#define BODY_MAX (100 * 1024) /* at least WITNESS_BYTES_MAX */
 #define IDLE_S 5
 #define LIFE_S 10                /* longest duration of a connection */
 #define PENDING_MAX 64
@@ -123,8 +123,7 @@ void routes_close(struct http *h);
 
 /* --- visits.c --- */
 
-/* -1: no memory. */
-int visits_open(struct http *h);
+void visits_open(struct http *h);
 void visits_close(struct http *h);
 /* Answers a request for a page. false: there is no such page, and nothing was done. */
 bool visit(struct door *d, struct evhttp_request *r, const char *path);

@@ -78,8 +78,8 @@ static int open_doors(struct http *h, const char *host, uint16_t port, struct fa
 		return 0;
 	if ((*host || !*public) && door_open(h, &h->local, host, port, f) < 0)
 		return -1;
-	if (h->groups && visits_open(h) < 0)
-		return fault_set(f, FAULT_FULL, "http: not enough memory for the pages");
+	if (h->groups)
+		visits_open(h);
 	h->public.is_public = true;
 	return *public ? door_open(h, &h->public, public, h->public.port, f) : 0;
 }
@@ -171,7 +171,7 @@ int main(int argc, char **argv)
 	if (h.base)
 		h.channel = channel_create(h.base, IPC_FD, IPC_BYTES_MAX, CHANNEL_MAX, &calls);
 	if (!h.channel) {
-		log_line(LOG_ALERT, "not enough memory to start");
+		log_line(LOG_ALERT, "cannot start: %s", strerror(errno));
 		return 1;
 	}
 	while (!h.has_ended) {

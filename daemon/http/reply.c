@@ -69,11 +69,10 @@ void server_reply(struct evhttp_request *r, const struct answer *a)
 	const bool known = tag_is_known(r, a);
 	add_headers(r, a);
 	/* evhttp would send a body even for HEAD and 304 */
-	if (content && !known && evhttp_request_get_command(r) != EVHTTP_REQ_HEAD)
+	if (!known && evhttp_request_get_command(r) != EVHTTP_REQ_HEAD)
 		evbuffer_add(content, a->body.data, a->body.size);
 	evhttp_send_reply(r, known ? 304 : (int)a->status, NULL, content);
-	if (content)
-		evbuffer_free(content);
+	evbuffer_free(content);
 }
 
 void server_begin(struct evhttp_request *r, const struct answer *a)

@@ -230,7 +230,7 @@ static void piece(struct pending *p, const struct answer *a)
 	struct evbuffer *content = evbuffer_new();
 	bool fits = a->status == 200 && a->body.size > 0 && a->body.size <= p->left &&
 		    (a->more == 0) == (a->body.size == p->left);
-	if (!content || !fits || evbuffer_add(content, a->body.data, a->body.size) < 0) {
+	if (!fits || evbuffer_add(content, a->body.data, a->body.size) < 0) {
 		cut(p);
 		goto out;
 	}

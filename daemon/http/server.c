@@ -101,8 +101,7 @@ int door_open(struct http *h, struct door *d, const char *host, uint16_t port, s
 				 "address, not %s. Use 127.0.0.1 or [::1]", host);
 	d->server = evhttp_new(h->base);
 	d->guests.life_s = LIFE_S;
-	if (!d->server || guests_open(&d->guests, h->base) < 0)
-		return fault_set(f, FAULT_FULL, "http: not enough memory");
+	guests_open(&d->guests, h->base);
 	evhttp_set_max_headers_size(d->server, HEADERS_MAX);
 	evhttp_set_max_body_size(d->server, BODY_MAX);
 	/* those that nothing takes are refused by a page */

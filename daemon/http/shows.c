@@ -42,7 +42,7 @@ static void send_page(struct evhttp_request *r, unsigned status, const char *typ
 		      enum ipc_cache cache, const struct buffer *out)
 {
 	if (out->failed) {
-		server_refuse(r, 503, "not enough memory for this page. Try again");
+		server_refuse(r, 503, "this page is too large");
 		return;
 	}
 	server_reply(r, &(struct answer){

@@ -389,11 +389,9 @@ bool visit(struct door *d, struct evhttp_request *r, const char *path)
 
 /* --- opening --- */
 
-int visits_open(struct http *h)
+void visits_open(struct http *h)
 {
 	struct visits *v = h->visits = calloc(1, sizeof *v);
-	if (!v)
-		return -1;
 	v->http = h;
 	v->rest = evtimer_new(h->base, on_rested, v);
 	v->renew = event_new(h->base, -1, EV_PERSIST, on_renew, v);
@@ -401,10 +399,7 @@ int visits_open(struct http *h)
 		struct waiting *w = &v->waiting[i];
 		w->all = v;
 		w->patience = evtimer_new(h->base, on_impatient, w);
-		if (!w->patience)
-			return -1;
 	}
-	return v->rest && v->renew ? 0 : -1;
 }
 
 void visits_close(struct http *h)

@@ -180,7 +180,6 @@ struct telling {
 	struct txn *txn;
 	unsigned count, room;
 	struct explained **told; /* owned */
-	bool failed;             /* no memory */
 	bool tells_ids;
 };
 
@@ -188,11 +187,8 @@ static void explain_report(void *ctx, const struct contribution *c, struct posit
 			   uint64_t value)
 {
 	struct telling *w = ctx;
-	struct explained *o = ARRAY_MORE(w->told, w->count, w->room) ? calloc(1, sizeof *o) : NULL;
-	if (!o) {
-		w->failed = true;
-		return;
-	}
+	ARRAY_MORE(w->told, w->count, w->room);
+	struct explained *o = calloc(1, sizeof *o);
 	w->told[w->count++] = o;
 	trac__counted__init(&o->row);
 	reference_write(w->txn, at, o->reference);
@@ -244,12 +240,8 @@ static int report_events(struct indicators *self, struct txn *t, const Trac__Exp
 		const unsigned count = index_find(ledger_index(self->ledger), t, KEY_EVENT,
 						  q->event[i].data, q->event[i].len, at, 4);
 		for (unsigned k = 0; k < count && k < 4; k++) {
-			const int rc = is_in_months(t, at[k], &a->cells)
-					       ? figures_counted_at(t, &a->cells, a->figure[0],
-								    today, at[k], sink, f)
-					       : 0;
-			if (rc < 0)
-				return -1;
+			if (is_in_months(t, at[k], &a->cells))
+				figures_counted_at(t, &a->cells, a->figure[0], today, at[k], sink);
 		}
 	}
 	return 0;
@@ -281,8 +273,6 @@ static int answer_part(struct indicators *self, const Trac__ExplainRequest *q,
 	}
 	if (rc == 0)
 		e.counted = calloc(w.count + 1, sizeof *e.counted);
-	if (rc == 0 && (!e.counted || w.failed))
-		rc = fault_set(f, FAULT_FULL, "not enough memory for the list of devices");
 	for (unsigned i = 0; e.counted && i < w.count; i++)
 		e.counted[e.n_counted++] = &w.told[i]->row;
 	e.has_next = place->size > 0;

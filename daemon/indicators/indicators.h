@@ -34,7 +34,7 @@ struct indicators_dependencies {
 	struct queries *queries;
 };
 
-struct indicators *indicators_create(const struct indicators_dependencies *d, struct fault *f);
+struct indicators *indicators_create(const struct indicators_dependencies *d);
 void indicators_destroy(struct indicators *self);
 
 /* --- handlers of requests (daemon/server/requests.c). Each writes one packed Reply. --- */

@@ -72,7 +72,7 @@ struct snapshot;
 
 /* --- indicators.c --- */
 
-/* Lists the workshops whose logs this node holds. Without memory, the list stays empty. */
+/* Lists the workshops whose logs this node holds. */
 void suppliers_list(const struct indicators *self, struct txn *t, Trac__IndicatorReply *reply);
 void suppliers_clear(Trac__IndicatorReply *reply);
 
@@ -222,7 +222,7 @@ int early_report_write(struct indicators *self, struct fault *f);
 
 /* --- retirement.c --- */
 
-int retirement_create(struct indicators *self, struct fault *f);
+void retirement_create(struct indicators *self);
 void retirement_destroy(struct indicators *self);
 
 /* --- revoked_reports.c --- */

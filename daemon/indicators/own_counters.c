@@ -44,7 +44,6 @@ struct block {
 struct blocks {
 	unsigned count, room;
 	struct block *at; /* owned; ascending */
-	bool failed;
 };
 
 struct counting {
@@ -59,11 +58,6 @@ struct counting {
 	bool is_derived; /* The table that add_sealed() reads can be computed again. */
 	bool is_unreadable;
 };
-
-static int no_memory(struct fault *f)
-{
-	return fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
-}
 
 bool own_counters_is_only_member(const struct indicators *self)
 {
@@ -111,8 +105,8 @@ static int seal(struct indicators *self, struct buffer *plain, struct buffer *ou
 {
 	while (plain->used % PADDING && !plain->failed)
 		write_u8(plain, 0);
-	if (plain->failed)
-		return no_memory(f);
+	if (buffer_check(plain, FAULT_WORDS("the row of the database"), f) < 0)
+		return -1;
 	return keys_encrypt(self->keys, KEY_OF_SUMS, (struct span){ plain->data, plain->used }, out,
 			    f);
 }
@@ -123,8 +117,6 @@ static int add_sealed(void *ctx, struct span sealed, struct fault *f)
 	struct counting *c = ctx;
 	uint8_t *plain = malloc(sealed.size + 1);
 	int rc = 0;
-	if (!plain)
-		return no_memory(f);
 	if (hash_key_decrypt(keys_hash_key(c->indicators->keys), KEY_OF_SUMS, sealed, plain)) {
 		const struct span sums = { plain, sealed.size - HASH_KEY_OVERHEAD };
 		rc = kept_sums_read(&c->difference, sums, c->sign, f);
@@ -149,10 +141,8 @@ static int add_saved(struct counting *c, enum counter_table table, int64_t first
 static void add_block(void *ctx, uint64_t number, uint64_t stamp)
 {
 	struct blocks *b = ctx;
-	if (ARRAY_MORE(b->at, b->count, b->room))
-		b->at[b->count++] = (struct block){ number, stamp };
-	else
-		b->failed = true;
+	ARRAY_MORE(b->at, b->count, b->room);
+	b->at[b->count++] = (struct block){ number, stamp };
 }
 
 /* The blocks of the store up to this number were never saved. */
@@ -192,7 +182,7 @@ static int find_changed(struct counting *c, struct fault *f)
 	if (counter_stamps_select(c->db, compare_saved, c, f) < 0)
 		return -1;
 	add_unsaved(c, UINT64_MAX);
-	return c->in_store.failed || c->changed.failed ? no_memory(f) : 0;
+	return 0;
 }
 
 static int expire_event(struct counting *c, const uint8_t id[EVENT_ID_SIZE], struct fault *f)
@@ -272,8 +262,8 @@ static int recount(struct counting *c, const struct block *b, struct buffer *sum
 	if (rc == 0)
 		kept_sums_write(&now, -1, sums);
 	tally_clear(&now);
-	if (rc < 0 || sums->failed)
-		return rc < 0 ? -1 : no_memory(f);
+	if (rc < 0 || buffer_check(sums, FAULT_WORDS("the row of the database"), f) < 0)
+		return -1;
 	if (kept_sums_read(&c->difference, (struct span){ sums->data, sums->used }, 1, f) < 0)
 		return -1;
 	return add_saved(c, COUNTER_BLOCKS, (int64_t)b->number, (int64_t)b->number, -1, f);
@@ -369,7 +359,7 @@ static bool has_sums(const struct tally *difference, int month)
 /* Returns 1 if these events count differently once the row with that id is deleted, 0, or -1. */
 static int depend_on_row(struct counting *c, const struct figures_rules *rules,
 			 const struct position *event, unsigned count,
-			 const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+			 const uint8_t id[EVENT_ID_SIZE])
 {
 	struct figures *g = ledger_figures(c->indicators->ledger);
 	struct reader_without reader = { rules->whole_ctx, id };
@@ -378,13 +368,11 @@ static int depend_on_row(struct counting *c, const struct figures_rules *rules,
 	int rc = 0;
 	without.whole = complete_other_event;
 	without.whole_ctx = &reader;
-	for (unsigned i = 0; rc == 0 && i < count; i++) {
-		rc = kept_sums_add_stated(&lost, g, c->txn, rules, event[i], 1, f);
-		if (rc == 0)
-			rc = kept_sums_add_stated(&lost, g, c->txn, &without, event[i], -1, f);
+	for (unsigned i = 0; i < count; i++) {
+		kept_sums_add_stated(&lost, g, c->txn, rules, event[i], 1);
+		kept_sums_add_stated(&lost, g, c->txn, &without, event[i], -1);
 	}
-	if (rc == 0)
-		rc = has_sums(&lost, -1);
+	rc = has_sums(&lost, -1);
 	tally_clear(&lost);
 	return rc;
 }
@@ -400,13 +388,11 @@ static int retain_siblings(struct counting *c, const struct figures_rules *rules
 	struct figures *g = ledger_figures(c->indicators->ledger);
 	struct position sibling[SIBLINGS_MAX];
 	const unsigned count = kept_siblings(g, c->txn, at, sibling, SIBLINGS_MAX);
-	int rc = depend_on_row(c, rules, sibling, count, id, f);
+	int rc = depend_on_row(c, rules, sibling, count, id);
 	if (rc <= 0)
 		return rc;
-	for (unsigned i = 0; i < count; i++) {
-		if (kept_sums_add_stated(&c->difference, g, c->txn, rules, sibling[i], 1, f) < 0)
-			return -1;
-	}
+	for (unsigned i = 0; i < count; i++)
+		kept_sums_add_stated(&c->difference, g, c->txn, rules, sibling[i], 1);
 	for (unsigned i = 0; rc >= 0 && i < count; i++) {
 		Trac__Event *e = event_stored(c->txn, sibling[i]);
 		if (e && e->id.len == EVENT_ID_SIZE)
@@ -426,10 +412,9 @@ int own_counters_retain(struct indicators *self, struct txn *t, struct position 
 			      .txn = t };
 	if (!c.db)
 		return -1;
-	int rc = kept_sums_add_stated(&c.difference, ledger_figures(self->ledger), t, &rules, at, 1,
-				      f);
-	if (rc == 0)
-		rc = retain_siblings(&c, &rules, at, row->id, f);
+	kept_sums_add_stated(&c.difference, ledger_figures(self->ledger), t, &rules, at, 1);
+	int rc = 0;
+	rc = retain_siblings(&c, &rules, at, row->id, f);
 	if (reader.fault.code) {
 		*f = reader.fault;
 		rc = -1;
@@ -502,8 +487,10 @@ struct txn *own_counters_begin(struct indicators *self, const struct figures_que
 		rc = sum_up(&c, q->from_month, to_month, f);
 	txn_abort(c.txn);
 	c.txn = NULL;
-	if (rc == 0 && kept_sums_select(&c.difference, q->from_month, to_month, changes, f) == 0)
+	if (rc == 0) {
+		kept_sums_select(&c.difference, q->from_month, to_month, changes);
 		t = txn_begin(self->store, false, f);
+	}
 	counting_end(&c);
 	return t;
 }

@@ -22,10 +22,9 @@ struct gathering {
 	unsigned count, room, now; /* now: the present month */
 	struct backlog backlog;
 	uint64_t large;
-	bool failed;
 };
 
-/* Returns the row of a group such as "2026-03|31", or NULL without memory. */
+/* Returns the row of a group such as "2026-03|31". */
 static struct facts_row *row_of(struct gathering *g, const char group[GROUP_NAME_SIZE])
 {
 	const unsigned month =
@@ -33,17 +32,14 @@ static struct facts_row *row_of(struct gathering *g, const char group[GROUP_NAME
 	const char *place = group + strlen("2026-03|");
 	char department[4] = "";
 	uint32_t code = 0;
-	if (g->failed)
-		return NULL;
 	snprintf(department, sizeof department, "%.*s", (int)strcspn(place, "|"), place);
 	memcpy(&code, department, 3);
 	const uint64_t hash = hash_number((uint64_t)month << 32 | code);
 	const uint32_t at = hashtable_find(&g->known, hash);
 	if (at != HASHTABLE_END)
 		return &g->row[at];
-	g->failed = !ARRAY_MORE(g->row, g->count, g->room) || hashtable_add(&g->known, hash);
-	if (g->failed)
-		return NULL;
+	ARRAY_MORE(g->row, g->count, g->room);
+	hashtable_add(&g->known, hash);
 	struct facts_row *r = &g->row[g->count++];
 	*r = (struct facts_row){ .month = (uint16_t)month };
 	memcpy(r->place, department, 3);
@@ -94,9 +90,8 @@ static void take_told(void *ctx, const struct household_told *t)
 		return;
 	memcpy(r.place, t->place, sizeof r.place);
 	memcpy(r.number, t->of, sizeof t->of);
-	g->failed = g->failed || !ARRAY_MORE(g->row, g->count, g->room);
-	if (!g->failed)
-		g->row[g->count++] = r;
+	ARRAY_MORE(g->row, g->count, g->room);
+	g->row[g->count++] = r;
 }
 
 static int newest_first(const void *left, const void *right)
@@ -114,8 +109,6 @@ static int gather_rows(const struct counters_source *s, const struct published_t
 	to->told = (uint16_t)households_last(to->made_ms);
 	if (rc == 0)
 		years_tell(published, &now, to->threshold, take_told, &g);
-	if (rc == 0 && g.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	/* leaves out what the pages do not show, and the oldest years if there is too much */
 	if (g.count > 1)
 		qsort(g.row, g.count, sizeof *g.row, newest_first);
@@ -136,14 +129,12 @@ static int gather_rows(const struct counters_source *s, const struct published_t
 
 /* --- who reports --- */
 
-static int take_workshops(const struct indicator_task *task, struct txn *t,
-			  struct facts_figures *to, struct fault *f)
+static void take_workshops(const struct indicator_task *task, struct txn *t,
+			   struct facts_figures *to)
 {
 	const struct indicators *self = task->indicators;
 	const unsigned members = registry_count(self->registry);
 	to->workshop = calloc(members + 1, sizeof *to->workshop);
-	if (!to->workshop)
-		return fault_set(f, FAULT_FULL, "not enough memory for the workshops");
 	for (unsigned i = 0; i < members && to->workshops < FACTS_WORKSHOPS_MAX; i++) {
 		const struct member *m = registry_member(self->registry, i);
 		struct facts_workshop *w = &to->workshop[to->workshops];
@@ -162,7 +153,6 @@ static int take_workshops(const struct indicator_task *task, struct txn *t,
 		if (w->last_ms > to->newest_ms && w->last_ms <= to->made_ms)
 			to->newest_ms = w->last_ms;
 	}
-	return 0;
 }
 
 int public_facts_prepare(struct indicator_task *task)
@@ -184,9 +174,9 @@ int public_facts_write(struct indicator_task *task, struct ledger *ledger)
 	};
 	if (me && *me->region)
 		snprintf(g.region, sizeof g.region, "R%s", me->region);
-	const int rc = gather_rows(s, &task->published, &g, f) < 0
-			       ? -1
-			       : take_workshops(task, s->logs, &g, f);
+	const int rc = gather_rows(s, &task->published, &g, f);
+	if (rc == 0)
+		take_workshops(task, s->logs, &g);
 	if (rc == 0)
 		facts_figures_write(&g, &task->call->reply);
 	facts_figures_clear(&g);

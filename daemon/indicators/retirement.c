@@ -199,16 +199,13 @@ static void on_relayed(void *ctx, uint32_t connection, const struct gossip *g,
 	job_schedule(&r->reply, 0);
 }
 
-int retirement_create(struct indicators *self, struct fault *f)
+void retirement_create(struct indicators *self)
 {
 	static const struct replication_observer observer = { .relayed = on_relayed };
 	self->retirement = calloc(1, sizeof *self->retirement);
-	if (!self->retirement)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	job_init(&self->retirement->reply, self->runtime, "answer a request to retire", on_reply,
 		 self);
 	replication_observe(self->replication, &observer, self);
-	return 0;
 }
 
 void retirement_destroy(struct indicators *self)

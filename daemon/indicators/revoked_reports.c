@@ -49,10 +49,11 @@ static int flush(struct passing *p, struct fault *f)
 	write_bytes(&source, p->readers.b, HASH_SIZE);
 	write_bytes(&source, p->keys.data, p->keys.used);
 	hash_bytes(source.data, source.used, &p->id);
-	const bool has_failed = source.failed || p->keys.failed;
+	const int checked = buffer_check(source.failed ? &source : &p->keys,
+					 FAULT_WORDS("the list"), f);
 	buffer_clear(&source);
-	if (has_failed)
-		return fault_set(f, FAULT_FULL, "not enough memory");
+	if (checked < 0)
+		return -1;
 	struct txn *t = txn_begin(self->store, false, f);
 	if (!t)
 		return -1;

@@ -120,9 +120,7 @@ static int members_read(struct indicators *self, struct snapshot *h, struct txn 
 	struct span bytes;
 	h->registry = registry_create(self->settings->network, self->settings->authority.key);
 	if (!h->registry)
-		return fault_set(f, FAULT_FULL,
-				 "not enough memory to load the list of members "
-				 "needed to compute the indicators");
+		return fault_words(f, FAULT_CONFIG, registry_refusal);
 	if (!to || log_size(t, ledger_member_log(self->ledger)) < to->size)
 		return fault_set(f, FAULT_ABSENT,
 				 "the requested indicators are based on a newer "
@@ -165,9 +163,7 @@ static struct snapshot *snapshot_open(struct indicators *self, struct span text,
 	struct txn *t = txn_begin(self->store, false, f);
 	struct civil when;
 	bool good = false;
-	if (!h)
-		fault_set(f, FAULT_FULL, "not enough memory for the indicators");
-	if (!h || !t)
+	if (!t)
 		goto out;
 	hash_bytes(text.data, text.size, &h->id);
 	if (horizon_parse(text, &h->text, f) < 0
@@ -254,12 +250,12 @@ static int advance(struct indicators *self, struct span text, bool listed, struc
 static int add_log(void *ctx, uint32_t log, const char *origin, const struct log_end *end,
 		   struct fault *f)
 {
+	(void)f;
 	struct horizon_log one = { .size = end->size, .root = end->root };
 	(void)log;
 	snprintf(one.origin, sizeof one.origin, "%s", origin);
-	return horizon_add(ctx, &one) < 0
-		       ? fault_set(f, FAULT_FULL, "not enough memory for the snapshot of the logs")
-		       : 0;
+	horizon_add(ctx, &one);
+	return 0;
 }
 
 static int write_now(struct indicators *self, struct buffer *text, struct fault *f)
@@ -427,16 +423,12 @@ static void count_workshop(struct reporting *r, const char *place, size_t size)
 }
 
 /* The groups are ordered by département. */
-static int count_workshops(struct reporting *r, const struct evaluation *e,
-			   const struct registry *members, struct fault *f)
+static void count_workshops(struct reporting *r, const struct evaluation *e,
+			    const struct registry *members)
 {
 	bool is_active[MEMBERS_MAX] = { false };
 	r->row = calloc(e->group_count + 2, sizeof *r->row);
 	r->pointer = (Trac__Reporting **)calloc(e->group_count + 2, sizeof(void *));
-	if (!r->row || !r->pointer)
-		return fault_set(
-			f, FAULT_FULL,
-			"not enough memory to list the workshops that reported during the period");
 	for (const struct figure_group *g = e->group; g < e->group + e->group_count; g++) {
 		const char *end = strchr(g->name, GROUP_SEPARATOR);
 		const struct member *m = end && g->has_activity ? registry_by_name(members, end + 1)
@@ -450,7 +442,6 @@ static int count_workshops(struct reporting *r, const struct evaluation *e,
 		if (is_active[i])
 			count_workshop(r, AREA_COUNTRY, strlen(AREA_COUNTRY));
 	}
-	return 0;
 }
 
 static bool month_read(const char *text, uint16_t *out)
@@ -483,7 +474,7 @@ static int reporting_read(struct reporting *r, const struct indicator_task *task
 	struct evaluation e;
 	int rc = counters_evaluate(&task->source, &task->query, &e, f);
 	if (rc == 0)
-		rc = count_workshops(r, &e, task->source.registry, f);
+		count_workshops(r, &e, task->source.registry);
 	evaluation_clear(&e);
 	return rc;
 }
@@ -547,8 +538,6 @@ static int diff_begin(struct indicators *self, const Trac__DifferenceRequest *q,
 	struct difference *d = calloc(1, sizeof *d);
 	difference_destroy(self);
 	self->difference = d;
-	if (!d)
-		return fault_set(f, FAULT_FULL, "not enough memory to compare snapshots");
 	d->before = snapshot_open(self, (struct span){ q->before.data, q->before.len },
 				  SNAPSHOT_BARE, f);
 	if (!d->before)
@@ -577,7 +566,6 @@ struct devices {
 	unsigned count, room;
 	struct device **device;     /* owned, and each of them */
 	Trac__ChangedDevice **said; /* owned */
-	bool failed;
 };
 
 static void figure_add(struct device *d, const char *id, const char month[8], int64_t by)
@@ -642,11 +630,7 @@ static int device_add(void *ctx, struct txn *t, const struct past_change *change
 {
 	struct devices *all = ctx;
 	struct device *d = calloc(1, sizeof *d);
-	if (!d || !ARRAY_MORE(all->device, all->count, all->room)) {
-		free(d);
-		all->failed = true;
-		return -1;
-	}
+	ARRAY_MORE(all->device, all->count, all->room);
 	all->device[all->count++] = d;
 	trac__changed_device__init(&d->said);
 	for (unsigned i = 0; i < change->cells; i++)
@@ -673,18 +657,13 @@ static int compare(struct difference *d, struct devices *all, struct fault *f)
 	int64_t left = 1;
 	while (left > 0 && all->count < DEVICES_MAX && clock_mono_ms() < end)
 		left = past_diff(&d->pair, DIFF_SLICE, device_add, all, f);
-	if (all->failed)
-		return fault_set(f, FAULT_FULL, "not enough memory to compare snapshots");
 	return left < 0 ? -1 : 0;
 }
 
-static int write_difference(const struct difference *d, struct devices *all, struct buffer *b,
-			    struct fault *f)
+static void write_difference(const struct difference *d, struct devices *all, struct buffer *b)
 {
 	Trac__DifferenceReply r = TRAC__DIFFERENCE_REPLY__INIT;
 	all->said = calloc(all->count + 1, sizeof *all->said);
-	if (!all->said)
-		return fault_set(f, FAULT_FULL, "not enough memory to compare snapshots");
 	for (unsigned i = 0; i < all->count; i++) {
 		/* what changed may be a price or a delay alone */
 		if (all->device[i]->said.n_figure)
@@ -694,7 +673,6 @@ static int write_difference(const struct difference *d, struct devices *all, str
 	r.has_left = true;
 	r.left = d->pair.left;
 	reply_body(TRAC__REPLY__BODY_DIFFERENCE, &r, b);
-	return 0;
 }
 
 void indicators_answer_difference(struct indicators *self, const Trac__Request *request,
@@ -712,7 +690,9 @@ void indicators_answer_difference(struct indicators *self, const Trac__Request *
 			       "again");
 	struct difference *d = rc == 0 ? self->difference : NULL;
 	if (d)
-		rc = compare(d, &all, &f) < 0 ? -1 : write_difference(d, &all, b, &f);
+		rc = compare(d, &all, &f);
+	if (d && rc == 0)
+		write_difference(d, &all, b);
 	if (rc < 0) {
 		difference_destroy(self);
 		reply_refusal(&f, b);

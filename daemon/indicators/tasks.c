@@ -55,24 +55,20 @@ static int add_rows(const struct evaluation *e, struct arena *memory, Trac__Indi
 	Trac__Figure *room = arena_alloc(memory, (count + 1) * sizeof *room);
 	r->figure = (Trac__Figure **)arena_alloc(memory, (count + 1) * sizeof(void *));
 	r->status = arena_alloc(memory, (3 * count + 1) * sizeof *r->status);
-	if (!room || !r->figure || !r->status)
-		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	r->unattributed = r->status + count;
 	r->withdrawn = r->unattributed + count;
 	r->n_figure = r->n_status = r->n_unattributed = r->n_withdrawn = list_rows(e, room, r);
 	return 0;
 }
 
-static int add_logs(struct indicator_task *task, struct ledger *ledger, struct arena *memory,
-		    Trac__IndicatorReply *r)
+static void add_logs(struct indicator_task *task, struct ledger *ledger, struct arena *memory,
+		     Trac__IndicatorReply *r)
 {
 	struct txn *t = task->source.logs;
 	const unsigned most = 1 + (task->snapshot ? task->source.snapshot->count : log_last(t));
 	struct horizon *log = arena_alloc(memory, most * sizeof *log);
 	Trac__KnownHead *row = arena_alloc(memory, most * sizeof *row);
 	r->horizon = (Trac__KnownHead **)arena_alloc(memory, most * sizeof(void *));
-	if (!log || !row || !r->horizon)
-		return -1;
 	r->n_horizon = task->snapshot ? snapshot_read(task->snapshot, log, most)
 				      : query_read_log_sizes(ledger, t, log, most);
 	for (size_t i = 0; i < r->n_horizon; i++) {
@@ -83,7 +79,6 @@ static int add_logs(struct indicator_task *task, struct ledger *ledger, struct a
 		row[i].size = log[i].seen;
 		row[i].held = log[i].held;
 	}
-	return 0;
 }
 
 static int write_reply(struct indicator_task *task, struct ledger *ledger)
@@ -94,16 +89,16 @@ static int write_reply(struct indicator_task *task, struct ledger *ledger)
 	struct fault *f = &task->fault;
 	struct evaluation e;
 	struct arena *memory = arena_create(ARENA_FIRST, SIZE_MAX);
-	if (!memory)
-		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	task->source.self = task->snapshot ? NULL : ledger_settings(ledger)->member;
 	int rc = counters_evaluate(&task->source, q, &e, f) < 0 ? -1 : add_rows(&e, memory, &r, f);
 	if (task->snapshot)
 		backlog_write(&e.backlog, UINT16_MAX, &backlog);
 	else if (q->figure_count == 1 && q->figure[0] == figure_find("I28"))
 		suppliers_list(task->indicators, task->source.logs, &r);
-	if (rc == 0 && (backlog.failed || add_logs(task, ledger, memory, &r) < 0))
-		rc = fault_set(f, FAULT_FULL, "not enough memory for the snapshot of the logs");
+	if (rc == 0)
+		rc = buffer_check(&backlog, FAULT_WORDS("the answer"), f);
+	if (rc == 0)
+		add_logs(task, ledger, memory, &r);
 	/* Nodes of 1.6.0 refuse a reply with this field, so only trac gets it. */
 	r.has_reports_due_ms = e.due_ms > 0 && !task->snapshot && !q->omits_awaited;
 	r.reports_due_ms = e.due_ms;

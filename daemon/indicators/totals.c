@@ -98,25 +98,22 @@ static struct position private_since(struct txn *t, struct position at, const Tr
 				  e->has_moved ? e->moved : emptied_place(t, at.log, at.index) };
 }
 
-static int count_row(struct indicators *self, struct txn *t, struct round *r,
-		     const struct figures_rules *rules, const struct recipient *one,
-		     struct fault *f)
+static void count_row(struct indicators *self, struct txn *t, struct round *r,
+		      const struct figures_rules *rules, const struct recipient *one)
 {
 	struct hand_over_count h = { .totals = &r->totals, .month = one->month % 12u };
 	struct position at;
 	Trac__Event *e = recipients_find_event(self->privatedb, t, one->id, &at)
 				 ? event_stored(t, at)
 				 : NULL;
-	int rc = 0;
 	if (e && e->has_kept && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
 	    && !is_retained(self, one)) {
 		h.is_renewed = sent_rank(self, private_since(t, at, e)) > r->totals.rank[h.month];
-		rc = figures_compare(ledger_figures(self->ledger), t, rules, &at, 1,
-				     take_difference, &h, f);
+		figures_compare(ledger_figures(self->ledger), t, rules, &at, 1, take_difference,
+				&h);
 	}
 	r->totals.plan.month[h.month].renewed += h.is_valid && h.is_renewed;
 	unpack_free(e);
-	return rc;
 }
 
 /* Counts at least one row. Returns 1 at the end of the list, 0 if the time is up, or -1. */
@@ -134,7 +131,7 @@ static int count_rows(struct indicators *self, struct txn *t, struct round *r, s
 		if (hashtable_find(&r->seen, hash) != HASHTABLE_END)
 			continue;
 		hashtable_add(&r->seen, hash);
-		rc = count_row(self, t, r, &rules, one, f);
+		count_row(self, t, r, &rules, one);
 		if (!has_time(r))
 			break;
 	}
@@ -143,7 +140,7 @@ static int count_rows(struct indicators *self, struct txn *t, struct round *r, s
 		*f = reader.fault;
 		return -1;
 	}
-	return rc < 0 ? -1 : r->next == r->list.count;
+	return r->next == r->list.count;
 }
 
 /* --- a year --- */

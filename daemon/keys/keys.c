@@ -80,10 +80,6 @@ static void close_signers(struct keys *self)
 struct keys *keys_open(const struct settings *settings, struct fault *f)
 {
 	struct keys *self = calloc(1, sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory for keys");
-		return NULL;
-	}
 	self->settings = settings;
 	if (open_signers(self, f) == 0)
 		self->hash_key = hash_key_open(settings->home, true, f);
@@ -171,7 +167,7 @@ int keys_encrypt(const struct keys *self, char use, struct span plain, struct bu
 {
 	uint8_t *sealed = buffer_grow(out, plain.size + HASH_KEY_OVERHEAD);
 	if (!sealed)
-		return fault_set(f, FAULT_FULL, "not enough memory");
+		return buffer_check(out, FAULT_WORDS("the text"), f);
 	if (random_salt(sealed, HASH_KEY_INPUT_SIZE, f) < 0)
 		return -1;
 	hash_key_encrypt(self->hash_key, use, plain, sealed);

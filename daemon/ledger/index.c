@@ -112,17 +112,14 @@ int ledger_open_derived(struct ledger *self, struct fault *f)
 	return 0;
 }
 
-int derive_create(struct ledger *self, struct fault *f)
+void derive_create(struct ledger *self)
 {
 	struct derive *d = calloc(1, sizeof *d);
-	if (!d)
-		return fault_set(f, FAULT_FULL, "not enough memory for the index");
 	self->derive = d;
 	job_init(&d->flush, self->runtime, "write the index", on_flush, self);
 	job_init(&d->slice, self->runtime, "count", derive_on_slice, self);
 	job_set_idle(&d->slice);
 	derive_ask(self);
-	return 0;
 }
 
 void derive_destroy(struct ledger *self)

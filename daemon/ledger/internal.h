@@ -79,7 +79,7 @@ uint32_t ledger_open_log(struct ledger *self, const char *origin, uint64_t *size
 
 /* --- writer.c --- */
 
-int writer_create(struct ledger *self, struct fault *f);
+void writer_create(struct ledger *self);
 void writer_destroy(struct ledger *self);
 
 /* --- journal.c --- */
@@ -99,7 +99,7 @@ uint32_t journaling_finish(struct ledger *self, int *rc, struct fault *f);
 
 /* --- index.c --- */
 
-int derive_create(struct ledger *self, struct fault *f);
+void derive_create(struct ledger *self);
 void derive_destroy(struct ledger *self);
 /* Call it after each commit, when no transaction is open: while entries come without a pause, the
  * index is put in order between them, and the snapshot of a finished thread is released. */

@@ -65,8 +65,6 @@ static int replay_entries(struct replay *p, const struct journal_record *r, stru
 	if (!log)
 		return -1;
 	struct tail_group *g = log_make_tail_group(log, size, r->entry, r->count);
-	if (!g)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	g->sequence = self->journal->sequence;
 	store_add_to_tail(self->store, g);
 	self->journal->log = log;
@@ -92,8 +90,6 @@ static int replay_record(void *replay, const struct journal_record *r, bool foll
 	if (!replay_is_covered(j->sequence, r->sequence))
 		j->sequence = r->sequence;
 	write_bytes(&j->rows, r->rows.data, r->rows.size);
-	if (j->rows.failed)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	if (need != REPLAY_ALL)
 		return 0;
 	p->has_damage |= follows_damage;
@@ -212,8 +208,6 @@ static void on_late(void *ledger)
 int journaling_create(struct ledger *self, struct fault *f)
 {
 	struct journaling *j = self->journal = calloc(1, sizeof *j);
-	if (!j)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	job_init(&j->late, self->runtime, "commit the journal", on_late, self);
 	buffer_init(&j->rows, SIZE_MAX / 2);
 	j->file = replay_journal_of(self->store);
@@ -364,10 +358,7 @@ static int write_record(struct ledger *self, const struct ledger_batch *b,
 	}
 	const size_t before = j->rows.used;
 	write_bytes(&j->rows, b->rows.data, b->rows.size);
-	const int rc = j->rows.failed
-			       ? fault_set(f, FAULT_FULL, "not enough memory to record events")
-		       : journaling_check_file(self, f) < 0 ? -1
-							    : journal_append(&j->file, &r, f);
+	const int rc = journaling_check_file(self, f) < 0 ? -1 : journal_append(&j->file, &r, f);
 	if (rc < 0) {
 		j->rows.used = before;
 		j->rows.failed = false;
@@ -391,8 +382,6 @@ int ledger_append(struct ledger *self, const struct ledger_batch *b, struct faul
 		return -1;
 	}
 	struct tail_group *g = log_make_tail_group(log, first, b->entry, b->count);
-	if (!g)
-		return fault_set(f, FAULT_FULL, "not enough memory to record events");
 	g->sequence = j->sequence + 1;
 	if (write_record(self, b, g, f) < 0) {
 		free(g);

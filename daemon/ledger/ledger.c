@@ -163,19 +163,13 @@ static int open_store(struct ledger *self, struct fault *f)
 		return -1;
 	store_stays(self->store);
 	self->registry = registry_create(self->settings->network, self->settings->authority.key);
-	return self->registry
-		       ? 0
-		       : fault_set(f, FAULT_FULL, "not enough memory for the list of members");
+	return self->registry ? 0 : fault_words(f, FAULT_CONFIG, registry_refusal);
 }
 
 struct ledger *ledger_open(struct runtime *runtime, struct keys *keys, struct fault *f)
 {
 	const struct settings *s = runtime_settings(runtime);
 	struct ledger *self = malloc(sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*self = (struct ledger){ .runtime = runtime, .keys = keys, .settings = s };
 	snprintf(self->own.origin, sizeof self->own.origin, "%s/%s", s->network, s->member);
 	log_id_of(self->own.origin, &self->own.id);
@@ -189,8 +183,11 @@ struct ledger *ledger_open(struct runtime *runtime, struct keys *keys, struct fa
 int ledger_start(struct ledger *self, struct fault *f)
 {
 	if (upgrade_home(self->settings->home, self->store, self->own.number, f) < 0
-	    || ledger_open_derived(self, f) < 0 || writer_create(self, f) < 0
-	    || derive_create(self, f) < 0 || worker_create(self, f) < 0)
+	    || ledger_open_derived(self, f) < 0)
+		return -1;
+	writer_create(self);
+	derive_create(self);
+	if (worker_create(self, f) < 0)
 		return -1;
 	/* On a full disk, the first event tries this again. */
 	journaling_prepare(self, &(struct fault){ 0 });

@@ -37,10 +37,7 @@ static void start_task(struct ledger *self)
 	w->settings = *self->settings;
 	w->snapshot.settings = &w->settings;
 	w->snapshot.index = index_snapshot(self->index);
-	if (w->snapshot.index)
-		w->txn = txn_begin(self->store, false, &w->failure);
-	else
-		fault_set(&w->failure, FAULT_FULL, "not enough memory");
+	w->txn = txn_begin(self->store, false, &w->failure);
 	if (w->txn && w->queue->prepare)
 		w->queue->prepare(w->queue->ctx, w->txn);
 	if (beside_begin(&w->thread, run_task, w) < 0)
@@ -122,16 +119,14 @@ void ledger_read_here(struct ledger *self, const struct read_task *task)
 int worker_create(struct ledger *self, struct fault *f)
 {
 	struct worker *w = self->worker = calloc(1, sizeof *w);
-	if (!w)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	w->ended_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
 	if (w->ended_fd < 0)
 		return fault_set(f, FAULT_IO, "%s: %s", "eventfd", strerror(errno));
 	w->turn = event_new(runtime_event_base(self->runtime), w->ended_fd, EV_READ | EV_PERSIST,
 			    on_turn, self);
-	return w->turn && event_add(w->turn, NULL) == 0
+	return event_add(w->turn, NULL) == 0
 		       ? 0
-		       : fault_set(f, FAULT_FULL, "not enough memory");
+		       : fault_set(f, FAULT_FULL, "%s: %s", "epoll", strerror(errno));
 }
 
 void worker_destroy(struct ledger *self)

@@ -219,9 +219,7 @@ static int write_file(int folder, enum watermark_log which, const struct fence *
 	buffer_init(&b, FENCE_BYTES_MAX);
 	fence_write(now, &b);
 	if (b.failed)
-		rc = fault_set(f, FAULT_FULL,
-			       "not enough memory to write the high-water mark (the "
-			       "file that records what this node has signed)");
+		rc = buffer_check(&b, FAULT_WORDS("the file"), f);
 	else if (folder_put(folder, watermark_name[which], (struct span){ b.data, b.used }) < 0)
 		rc = folder_fault(
 			f, watermark_name[which],
@@ -394,11 +392,6 @@ bool watermark_may_know_members(const struct ledger *self)
 int watermark_open(struct ledger *self, struct fault *f)
 {
 	struct watermarks *e = calloc(1, sizeof *e);
-	if (!e)
-		return fault_set(f, FAULT_FULL,
-				 "not enough memory to write the high-water mark "
-				 "(the file that records what this node has "
-				 "signed)");
 	self->watermarks = e;
 	e->cosigned = UINT64_MAX; /* not counted yet */
 	e->folder = watermark_folder_open(self->settings, f);

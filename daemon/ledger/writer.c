@@ -41,14 +41,11 @@ static void on_commit(void *ctx)
 	ledger_commit(ctx);
 }
 
-int writer_create(struct ledger *self, struct fault *f)
+void writer_create(struct ledger *self)
 {
 	struct writer *w = calloc(1, sizeof *w);
 	self->writer = w;
-	if (!w)
-		return fault_set(f, FAULT_FULL, "not enough memory to write to the database");
 	job_init(&w->commit, self->runtime, "commit", on_commit, self);
-	return 0;
 }
 
 void writer_destroy(struct ledger *self)

@@ -239,8 +239,8 @@ int ask_open(struct net *n, struct fault *f)
 	    fcntl(n->answers[0], F_SETFL, O_NONBLOCK) < 0)
 		return fault_set(f, FAULT_FULL, "cannot create a pipe: %s", strerror(errno));
 	n->answered = event_new(n->base, n->answers[0], EV_READ | EV_PERSIST, on_answer, n);
-	if (!n->answered || event_add(n->answered, NULL) < 0)
-		return fault_set(f, FAULT_FULL, "not enough memory to watch a pipe");
+	if (event_add(n->answered, NULL) < 0)
+		return fault_set(f, FAULT_FULL, "%s: %s", "epoll", strerror(errno));
 	return 0;
 }
 

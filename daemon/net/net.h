@@ -237,11 +237,11 @@ const char *key_name(const uint8_t key[KEY_BYTES]);
 /* --- zap.c --- */
 
 int zap_open(struct net *n, struct fault *f);
-/* Replaces the list of admitted keys with a copy of keys: count times KEY_BYTES. -1: no memory. */
-int zap_allow(struct net *n, const uint8_t *keys, unsigned count);
+/* Replaces the list of admitted keys with a copy of keys: count times KEY_BYTES. */
+void zap_allow(struct net *n, const uint8_t *keys, unsigned count);
 bool zap_is_allowed(const struct net *n, const uint8_t key[KEY_BYTES]);
 /* The same two functions for the keys of invitations. An admitted key is never invited. */
-int zap_invite(struct net *n, const uint8_t *keys, unsigned count);
+void zap_invite(struct net *n, const uint8_t *keys, unsigned count);
 bool zap_is_invited(const struct net *n, const uint8_t key[KEY_BYTES]);
 /* True if the key may connect to this node. */
 bool zap_may_come(const struct net *n, const uint8_t key[KEY_BYTES]);
@@ -305,7 +305,7 @@ uint32_t ask_why(struct net *n, const char *digits);
 
 /* --- watch.c --- */
 
-int watch_open(struct net *n, struct fault *f);
+void watch_open(struct net *n);
 /* A ping is sent, and a pong has arrived. */
 void watch_begin(struct link *l);
 void watch_end(struct link *l);

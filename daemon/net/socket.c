@@ -62,9 +62,10 @@ int source_open(struct source *s, struct net *n, zsock_t *socket, const struct s
 {
 	*s = (struct source){ .net = n, .socket = socket, .calls = calls };
 	s->ready = event_new(n->base, zsock_fd(socket), EV_READ | EV_PERSIST, on_ready, s);
-	if (!s->ready || event_add(s->ready, NULL) < 0) {
+	if (event_add(s->ready, NULL) < 0) {
+		fault_set(f, FAULT_FULL, "%s: %s", "epoll", strerror(errno));
 		source_close(s, 0);
-		return fault_set(f, FAULT_FULL, "not enough memory to watch a socket");
+		return -1;
 	}
 	source_touch(s);
 	return 0;

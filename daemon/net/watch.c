@@ -59,10 +59,9 @@ static void on_sample(evutil_socket_t fd, short what, void *arg)
 	}
 }
 
-int watch_open(struct net *n, struct fault *f)
+void watch_open(struct net *n)
 {
 	n->sample = event_new(n->base, -1, EV_TIMEOUT, on_sample, n);
-	return n->sample ? 0 : fault_set(f, FAULT_FULL, "not enough memory to start");
 }
 
 void watch_begin(struct link *l)

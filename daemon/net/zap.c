@@ -18,29 +18,26 @@ static int compare_keys(const void *a, const void *b)
 	return memcmp(a, b, KEY_BYTES);
 }
 
-static int replace_keys(uint8_t (**list)[KEY_BYTES], unsigned *list_count, const uint8_t *keys,
-			unsigned count)
+static void replace_keys(uint8_t (**list)[KEY_BYTES], unsigned *list_count, const uint8_t *keys,
+			 unsigned count)
 {
 	uint8_t (*copy)[KEY_BYTES] = calloc((size_t)count + 1, KEY_BYTES);
-	if (!copy)
-		return -1;
 	if (count > 0)
 		memcpy(copy, keys, (size_t)count * KEY_BYTES);
 	qsort(copy, count, KEY_BYTES, compare_keys);
 	free(*list);
 	*list = copy;
 	*list_count = count;
-	return 0;
 }
 
-int zap_allow(struct net *n, const uint8_t *keys, unsigned count)
+void zap_allow(struct net *n, const uint8_t *keys, unsigned count)
 {
-	return replace_keys(&n->allowed, &n->allowed_count, keys, count);
+	replace_keys(&n->allowed, &n->allowed_count, keys, count);
 }
 
-int zap_invite(struct net *n, const uint8_t *keys, unsigned count)
+void zap_invite(struct net *n, const uint8_t *keys, unsigned count)
 {
-	return replace_keys(&n->invited, &n->invited_count, keys, count);
+	replace_keys(&n->invited, &n->invited_count, keys, count);
 }
 
 static bool is_banned(const struct net *n, const uint8_t key[KEY_BYTES])

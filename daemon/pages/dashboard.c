@@ -239,8 +239,6 @@ static bool count_past(const struct dashboard *d, struct sums *out)
 	if (c.from < FIRST_MONTH + 12 || !c.to || c.to - c.from >= 12 || !d->counts.months)
 		return false;
 	struct counts *n = malloc(sizeof *n);
-	if (!n)
-		return false;
 	c.from -= 12;
 	c.to = c.from + d->counts.months - 1;
 	counts_make(d->facts, &c, n);
@@ -624,10 +622,6 @@ void page_home(const struct page *p, const struct facts_figures *g, const struct
 {
 	struct dashboard *d = calloc(1, sizeof *d);
 	char place[64], title[256], arguments[48];
-	if (!d) {
-		p->out->failed = true;
-		return;
-	}
 	d->page = p;
 	d->facts = g;
 	d->choice = *c;
@@ -645,8 +639,6 @@ void dashboard_write_share(const struct page *p, const struct facts_figures *g)
 {
 	struct dashboard *d = calloc(1, sizeof *d);
 	char place[64];
-	if (!d)
-		return;
 	d->page = p;
 	d->facts = g;
 	d->choice.from = counts_last_year(g, UINT16_MAX) * 12;

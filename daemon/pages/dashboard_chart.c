@@ -240,10 +240,6 @@ void dashboard_chart(const struct dashboard *d)
 	const struct page *p = d->page;
 	struct chart *c = calloc(1, sizeof *c);
 	char period[PERIOD_ROOM];
-	if (!c) {
-		p->out->failed = true;
-		return;
-	}
 	c->page = p;
 	choose_months(c, d);
 	choose_scale(c);

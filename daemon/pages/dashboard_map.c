@@ -333,10 +333,6 @@ void dashboard_places(const struct dashboard *d)
 {
 	const struct page *p = d->page;
 	struct map *m = calloc(1, sizeof *m);
-	if (!m) {
-		p->out->failed = true;
-		return;
-	}
 	m->dashboard = d;
 	choose_areas(m);
 	choose_classes(m);

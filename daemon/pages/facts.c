@@ -104,16 +104,16 @@ int facts_figures_read(struct span bytes, struct facts_figures *g)
 		return -1;
 	g->row = calloc(count + 1, sizeof *g->row);
 	g->workshop = calloc(workshops + 1, sizeof *g->workshop);
-	for (; g->row && g->count < count; g->count++)
+	for (; g->count < count; g->count++)
 		read_row(&in, &g->row[g->count]);
-	for (; g->workshop && g->workshops < workshops; g->workshops++) {
+	for (; g->workshops < workshops; g->workshops++) {
 		struct facts_workshop *w = &g->workshop[g->workshops];
 		read_text(&in, w->department, sizeof w->department);
 		w->last_ms = (int64_t)read_u64(&in);
 		read_text(&in, w->title, sizeof w->title);
 	}
 	backlog_read(&in, &g->backlog);
-	if (g->row && g->workshop && reader_done(&in))
+	if (reader_done(&in))
 		return 0;
 	facts_figures_clear(g);
 	return -1;

@@ -75,8 +75,7 @@ struct facts_figures {
 #define FACTS_SILENT_MS BACKLOG_SILENT_MS
 
 void facts_figures_write(const struct facts_figures *g, struct buffer *out);
-/* Reads what the function above wrote; facts_figures_clear() frees it. -1: malformed, or no
- * memory. */
+/* Reads what the function above wrote; facts_figures_clear() frees it. -1: malformed. */
 int facts_figures_read(struct span bytes, struct facts_figures *g);
 void facts_figures_clear(struct facts_figures *g);
 

@@ -27,7 +27,7 @@ struct partners {
 
 /* --- search.c --- */
 
-int search_create(struct partners *self, struct fault *f);
+void search_create(struct partners *self);
 void search_destroy(struct partners *self);
 /* Begins to look if the settings say scope own. */
 void partners_start(struct partners *self);
@@ -50,7 +50,7 @@ void pruned_destroy(struct partners *self);
 
 /* --- listings.c --- */
 
-int listings_create(struct partners *self, struct fault *f);
+void listings_create(struct partners *self);
 void listings_destroy(struct partners *self);
 /* Starts an exchange soon. Call it when the settings change, and when a hub connects. */
 void listings_soon(struct partners *self);

@@ -497,16 +497,13 @@ bool listings_take(struct partners *self, const struct gossip *answer)
 
 /* --- creation --- */
 
-int listings_create(struct partners *self, struct fault *f)
+void listings_create(struct partners *self)
 {
 	struct listings *all = self->listings = calloc(1, sizeof *all);
-	if (!all)
-		return fault_set(f, FAULT_FULL, "not enough memory for the workshops");
 	job_init(&all->exchange, self->runtime, "exchange listings", on_exchange, self);
 	job_init(&all->save, self->runtime, "save listings", on_save, self);
 	load(self);
 	listings_soon(self);
-	return 0;
 }
 
 void listings_destroy(struct partners *self)

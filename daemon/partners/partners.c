@@ -42,13 +42,9 @@ static const struct replication_observer messages = { .link_up = on_link_up, .no
 static const struct ledger_observer commits = { .log_changed = on_log_changed,
 						.counted = on_counted };
 
-struct partners *partners_create(const struct partners_dependencies *d, struct fault *f)
+struct partners *partners_create(const struct partners_dependencies *d)
 {
 	struct partners *self = malloc(sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*self = (struct partners){
 		.runtime = d->runtime,
 		.keys = d->keys,
@@ -62,10 +58,8 @@ struct partners *partners_create(const struct partners_dependencies *d, struct f
 		.registry = ledger_registry(d->ledger),
 		.own = ledger_own_log(d->ledger),
 	};
-	if (search_create(self, f) < 0 || listings_create(self, f) < 0) {
-		partners_destroy(self);
-		return NULL;
-	}
+	search_create(self);
+	listings_create(self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_PRUNED_LOGS, check_pruned, self);
 	replication_observe(self->replication, &messages, self);
 	ledger_observe(self->ledger, &commits, self);

@@ -35,7 +35,7 @@ struct partners_dependencies {
 	struct queries *queries;
 };
 
-struct partners *partners_create(const struct partners_dependencies *d, struct fault *f);
+struct partners *partners_create(const struct partners_dependencies *d);
 void partners_destroy(struct partners *self);
 /* Applies new settings. */
 void partners_reload(struct partners *self);

@@ -144,9 +144,7 @@ void partners_answer_show(struct partners *self, const Trac__Request *request, s
 	struct answering *a = calloc(1, sizeof *a);
 	struct fault f = { 0 };
 	struct txn *t = NULL;
-	if (!a)
-		fault_set(&f, FAULT_FULL, "not enough memory to send the requested entries");
-	else if (!is_sound(q))
+	if (!is_sound(q))
 		fault_set(&f, FAULT_INPUT,
 			  "invalid request for log entries: the request must "
 			  "include a key, and can ask for at most %d entries from "
@@ -386,13 +384,11 @@ static void on_show_due(void *ctx)
 }
 
 /* Asks the linked hubs for all entries of these logs, piece by piece, in a twentieth of their time.
- * from has the copy of this node. Both are borrowed until done is called. NULL: no memory. */
+ * from has the copy of this node. Both are borrowed until done is called. */
 static struct showing *shown_ask(struct partners *self, struct store *from, struct shown_log *log,
 				 unsigned count, shown_done *done, void *ctx)
 {
 	struct showing *s = calloc(1, sizeof *s);
-	if (!s)
-		return NULL;
 	*s = (struct showing){
 		.partners = self, .from = from, .log = log, .count = count, .done = done, .ctx = ctx
 	};
@@ -484,15 +480,13 @@ static int begin_idle(struct partners *self, struct fault *f)
 	free(s->log);
 	s->shown = s->kept = s->hubs = s->count = 0;
 	s->log = calloc(log_last(t) + 1, sizeof *s->log);
-	for (uint32_t log = 1; s->log && log <= log_last(t); log++)
+	for (uint32_t log = 1; log <= log_last(t); log++)
 		s->count += is_idle(self, t, log, &s->log[s->count]);
 	txn_abort(t);
-	if (!s->log)
-		return fault_set(f, FAULT_FULL, "not enough memory to look for logs");
 	if (s->count == 0)
 		return 0;
 	s->showing = shown_ask(self, self->store, s->log, s->count, on_idle_shown, self);
-	return s->showing ? 0 : fault_set(f, FAULT_FULL, "not enough memory to ask hubs");
+	return 0;
 }
 
 void partners_answer_pruning(struct partners *self, const Trac__Request *q, struct buffer *b)
@@ -502,9 +496,7 @@ void partners_answer_pruning(struct partners *self, const Trac__Request *q, stru
 	char *hub[SHOWN_HUBS_MAX];
 	if (!self->pruning)
 		self->pruning = calloc(1, sizeof *self->pruning);
-	if (!self->pruning)
-		fault_set(&f, FAULT_FULL, "not enough memory to look for logs");
-	else if (self->own->keeps_own_scope && q->spare->begin && begin_idle(self, &f) < 0)
+	if (self->own->keeps_own_scope && q->spare->begin && begin_idle(self, &f) < 0)
 		pruning_destroy(self);
 	const struct pruning *s = self->pruning;
 	if (!s || f.code) {

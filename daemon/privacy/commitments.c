@@ -44,8 +44,6 @@ struct commitments {
 int commitments_create(struct privacy *self, struct fault *f)
 {
 	struct commitments *c = calloc(1, sizeof *c);
-	if (!c)
-		return fault_set(f, FAULT_FULL, "not enough memory for beneficiaries");
 	self->commitments = c;
 	c->tokens = -1;
 	c->folder = folder_open(self->settings->home, FOLDER, f);

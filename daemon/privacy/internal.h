@@ -56,7 +56,7 @@ int eraser_repeat(struct privacy *self, removed_test *is_removed, void *ctx, str
 
 /* --- copies.c --- */
 
-int copies_create(struct privacy *self, struct fault *f);
+void copies_create(struct privacy *self);
 void copies_destroy(struct privacy *self);
 /* Copies were recorded. */
 void copies_soon(struct privacy *self);
@@ -68,8 +68,8 @@ void copies_move_households(struct privacy *self);
 
 /* Notes that this identifier is about the same as lost. scope: its maker, or who gave the label.
  * Both are known to the hub by what lost says. */
-int renamed_add(struct privacy *self, struct txn *t, const char *value, const char *scope,
-		const struct ident *lost, struct renamed *r, struct fault *f);
+void renamed_add(struct privacy *self, struct txn *t, const char *value, const char *scope,
+		 const struct ident *lost, struct renamed *r);
 /* Records what was noted. No transaction may be open. */
 int renamed_record(struct privacy *self, const struct renamed *r, struct fault *f);
 /* Looks whether new events say what was erased. */

@@ -38,10 +38,6 @@ static void move_households(void *ctx)
 struct privacy *privacy_create(const struct privacy_dependencies *d, struct fault *f)
 {
 	struct privacy *self = malloc(sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*self = (struct privacy){
 		.runtime = d->runtime,
 		.keys = d->keys,
@@ -55,10 +51,11 @@ struct privacy *privacy_create(const struct privacy_dependencies *d, struct faul
 		.registry = ledger_registry(d->ledger),
 		.own = ledger_own_log(d->ledger),
 	};
-	if (commitments_create(self, f) < 0 || copies_create(self, f) < 0) {
+	if (commitments_create(self, f) < 0) {
 		privacy_destroy(self);
 		return NULL;
 	}
+	copies_create(self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_REMOVALS, repeat_removals, self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_REDACTIONS, continue_redactions, self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_MOVED_HOUSEHOLDS, move_households, self);

@@ -144,9 +144,7 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 	body.event = calloc(list->count + 1, sizeof *body.event);
 	body.logged = calloc(list->count + 1, sizeof *body.logged);
 	body.withdrawn = calloc(list->count + 1, sizeof *body.withdrawn);
-	int rc = row && body.event && body.logged && body.withdrawn ? 0 : -1;
-	if (rc < 0)
-		fault_set(f, FAULT_FULL, "not enough memory for recipients");
+	int rc = 0;
 	for (unsigned i = 0; rc == 0 && i < list->count; i++) {
 		row[i] = recipients_open(a->privacy->privatedb, list->one[i].id, f);
 		if (row[i])
@@ -162,7 +160,7 @@ static int answer_rows(struct asked *a, const struct recipient_list *list, struc
 		rc = wal_purge_deleted(privatedb_read(a->privacy->privatedb, f), WAL_WAIT_MS, f);
 	if (rc == 0)
 		reply_body(TRAC__REPLY__BODY_RECIPIENTS, &body, b);
-	for (unsigned i = 0; row && i < list->count; i++)
+	for (unsigned i = 0; i < list->count; i++)
 		unpack_free(row[i]);
 	free(row);
 	free(body.event);

@@ -96,8 +96,8 @@ static void own_alias(const struct privacy *self, const struct ident *lost, stru
 
 /* --- linking --- */
 
-int renamed_add(struct privacy *self, struct txn *t, const char *value, const char *scope,
-		const struct ident *lost, struct renamed *r, struct fault *f)
+void renamed_add(struct privacy *self, struct txn *t, const char *value, const char *scope,
+		 const struct ident *lost, struct renamed *r)
 {
 	const Trac__Identifier i = identifier(lost->kind, value, scope);
 	struct ident own, is;
@@ -110,17 +110,13 @@ int renamed_add(struct privacy *self, struct txn *t, const char *value, const ch
 		same = r->at[k].kind == lost->kind && !strcmp(r->at[k].value, value)
 		       && !strcmp(r->at[k].scope, scope);
 	if (same)
-		return 0;
-	if (!ARRAY_MORE(r->at, r->count, r->room))
-		return fault_set(f, FAULT_FULL,
-				 "not enough memory to update a device's history "
-				 "after a person's name was removed from it");
+		return;
+	ARRAY_MORE(r->at, r->count, r->room);
 	struct renamed_link *l = &r->at[r->count++];
 	*l = (struct renamed_link){ .kind = lost->kind, .alias = alias };
 	memcpy(l->value, value, strlen(value) + 1);
 	memcpy(l->scope, scope, strlen(scope) + 1);
 	memcpy(l->own_scope, lost->scope, sizeof l->own_scope);
-	return 0;
 }
 
 /* From now on new events are looked at. */
@@ -201,8 +197,7 @@ static void look_at_ident(void *ctx, const struct ident *id)
 	bool same;
 	own_alias(w->privacy, &said, &alias, &own);
 	if (w->rc == 0 && is_known(w->privacy, w->txn, &own, &said, &same) && !same)
-		w->rc = renamed_add(w->privacy, w->txn, said.value, said.scope, &said, &w->found,
-				    w->fault);
+		renamed_add(w->privacy, w->txn, said.value, said.scope, &said, &w->found);
 }
 
 /* An entry whose copy is here will be emptied: what it says must not be said again. */

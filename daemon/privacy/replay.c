@@ -43,17 +43,15 @@ static uint64_t mask_of(const struct removal_key *key, uint64_t id)
 	return removal_digest(key, REMOVAL_MASK, bytes, sizeof bytes);
 }
 
-static bool add_pairs(const struct removal_key *key, const Trac__Cleared *c, struct removals *out)
+static void add_pairs(const struct removal_key *key, const Trac__Cleared *c, struct removals *out)
 {
 	for (size_t i = 1; i + 1 < c->n_index; i += 2) {
-		if (!ARRAY_MORE(out->at, out->count, out->room))
-			return false;
+		ARRAY_MORE(out->at, out->count, out->room);
 		out->at[out->count++] = (struct removal){
 			.id = (int64_t)c->index[i],
 			.digest = (int64_t)(c->index[i + 1] ^ mask_of(key, c->index[i])),
 		};
 	}
-	return true;
 }
 
 /* Appends the removals of the events from *number on, and advances it past the last one. */
@@ -63,10 +61,9 @@ static int read_log(struct privacy *self, const struct removal_key *key, uint64_
 	char origin[ORIGIN_MAX + 1], name[CLEARED_KEY_MAX];
 	struct position at[SAME_NUMBER_MAX];
 	struct txn *t = txn_begin(self->store, false, f);
-	bool has_memory = true;
 	if (!t)
 		return -1;
-	for (bool is_found = true; is_found && has_memory; *number += is_found) {
+	for (bool is_found = true; is_found; *number += is_found) {
 		write_origin(key, *number, origin);
 		const unsigned count = index_find(ledger_index(self->ledger), t, KEY_CLEARED, name,
 						  cleared_key(origin, 0, name), at,
@@ -78,12 +75,12 @@ static int read_log(struct privacy *self, const struct removal_key *key, uint64_
 						 : NULL;
 			is_found |= e != NULL;
 			if (e && e->n_cleared == 1)
-				has_memory &= add_pairs(key, e->cleared[0], out);
+				add_pairs(key, e->cleared[0], out);
 			unpack_free(e);
 		}
 	}
 	txn_abort(t);
-	return has_memory ? 0 : fault_set(f, FAULT_FULL, "not enough memory");
+	return 0;
 }
 
 static int write_log(struct privacy *self, const struct removal_key *key,
@@ -201,8 +198,8 @@ static int repeat_in_database(struct privacy *self, struct replay *r, struct fau
 	int rc = !db || read_recipients(self, db, r, f) < 0
 			 ? -1
 			 : mentions_each_text(db, try_text, r, f);
-	if (rc == 0 && r->names.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory");
+	if (rc == 0)
+		rc = buffer_check(&r->names, FAULT_WORDS("the list"), f);
 	struct txn *t = rc == 0 ? txn_begin(self->store, false, f) : NULL;
 	rc = t ? 0 : -1;
 	for (size_t at = 0; rc == 0 && at < r->names.used;) {

@@ -207,7 +207,7 @@ void serial_links_continue(struct privacy *self)
 		return;
 	ledger_settle(self->ledger);
 	struct turn *t = calloc(1, sizeof *t);
-	if (!t || !(t->txn = txn_begin(self->store, false, &f))) {
+	if (!(t->txn = txn_begin(self->store, false, &f))) {
 		free(t);
 		return;
 	}

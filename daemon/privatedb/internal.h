@@ -63,8 +63,8 @@ int unsaved_stage_text(struct privatedb *self, const char *key, const char *text
 struct span unsaved_find_recipient(const struct privatedb *self, const uint8_t id[EVENT_ID_SIZE]);
 /* Appends the recipients of the journal to a list of saved ones. They have no search keys yet, so
  * each is a candidate, unless `id` selects one. */
-int unsaved_list_recipients(const struct privatedb *self, const uint8_t *id,
-			    struct recipient_list *out, struct fault *f);
+void unsaved_list_recipients(const struct privatedb *self, const uint8_t *id,
+			     struct recipient_list *out);
 /* Applies the rows that a backup has taken from the journal. */
 int unsaved_apply_restored(struct privatedb *self, struct private_db *db, struct fault *f);
 

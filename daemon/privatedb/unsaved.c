@@ -30,8 +30,8 @@ void privatedb_begin_event(struct privatedb *self, const uint8_t id[EVENT_ID_SIZ
 
 int privatedb_end_action(struct privatedb *self, int rc, struct fault *f)
 {
-	if (rc >= 0 && self->staged.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory for recipients");
+	if (rc >= 0 && buffer_check(&self->staged, FAULT_WORDS("the list"), f) < 0)
+		rc = -1;
 	rc = connection_end_event(self, rc, f);
 	if (rc < 0) {
 		self->staged.used = self->event.start;
@@ -55,8 +55,9 @@ int unsaved_stage_secret(struct privatedb *self, uint16_t tag, const struct buff
 	if (!self->event.id)
 		return 0;
 	const struct span bytes = { plain->data, plain->used };
-	const int rc = plain->failed ? fault_set(f, FAULT_FULL, "not enough memory")
-				     : keys_encrypt(self->keys, KEY_OF_TEXTS, bytes, &sealed, f);
+	const int rc = buffer_check(plain, FAULT_WORDS("the text"), f) < 0
+			       ? -1
+			       : keys_encrypt(self->keys, KEY_OF_TEXTS, bytes, &sealed, f);
 	if (rc == 0)
 		unsaved_stage(self, tag, (struct span){ sealed.data, sealed.used });
 	buffer_clear(&sealed);
@@ -107,8 +108,8 @@ struct span unsaved_find_recipient(const struct privatedb *self, const uint8_t i
 	return staged.size ? staged : find_recipient(ledger_unsaved_rows(self->ledger), id);
 }
 
-int unsaved_list_recipients(const struct privatedb *self, const uint8_t *id,
-			    struct recipient_list *out, struct fault *f)
+void unsaved_list_recipients(const struct privatedb *self, const uint8_t *id,
+			     struct recipient_list *out)
 {
 	const struct span rows = ledger_unsaved_rows(self->ledger);
 	const unsigned saved = out->count;
@@ -124,11 +125,9 @@ int unsaved_list_recipients(const struct privatedb *self, const uint8_t *id,
 			is_wanted = memcmp(row.event, out->one[i].id, EVENT_ID_SIZE) != 0;
 		if (!is_wanted)
 			continue;
-		if (!ARRAY_MORE(out->one, out->count, out->room))
-			return fault_set(f, FAULT_FULL, "not enough memory for recipients");
+		ARRAY_MORE(out->one, out->count, out->room);
 		out->one[out->count++] = recipient;
 	}
-	return 0;
 }
 
 /* --- saving --- */

@@ -93,7 +93,7 @@ static int list_log(struct txn *t, const struct position *at, unsigned count, st
 		return 0;
 	struct attested_log *l = add_log(a, t, at->log);
 	if (!l)
-		return fault_set(f, FAULT_FULL, "not enough memory");
+		return fault_set(f, FAULT_LIMIT, "the answer has more than %d logs", LOGS_MAX);
 	frontier_init(&tree);
 	for (unsigned i = 0; i < count && at[i].index < l->size; i++) {
 		struct span bytes;
@@ -102,7 +102,8 @@ static int list_log(struct txn *t, const struct position *at, unsigned count, st
 			continue;
 		if (!log_entry(t, at->log, at[i].index, &bytes)
 		    || !index_list_add(&l->entries, at[i].index))
-			return fault_set(f, FAULT_FULL, "not enough memory");
+			return fault_set(f, FAULT_IO,
+					 "cannot read an entry of a log. Run trac store check");
 		hash_leaf(bytes.data, bytes.size, &leaf);
 		frontier_append(&tree, &leaf, NULL, NULL);
 	}
@@ -198,7 +199,7 @@ static void fill_attestation(struct attesting *a, struct ledger *snapshot, struc
 	if (!a->can_attest)
 		return;
 	struct found seeds = { .at = calloc(LOOKUP_WIDE_EVENTS_MAX, sizeof *seeds.at) };
-	if (!seeds.at || !take_question(&view, t, q, &a->attestation, &seeds))
+	if (!take_question(&view, t, q, &a->attestation, &seeds))
 		fault_set(&a->fault, FAULT_INPUT, "the request for an attestation is malformed");
 	else if (list_entries(&view, t, &seeds, &a->attestation, &a->fault) == 0 && txn_failed(t))
 		fault_set(&a->fault, FAULT_IO,

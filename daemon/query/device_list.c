@@ -440,11 +440,6 @@ static void sort_and_cut(struct list *w, struct group *g)
 	g->count = g->is_cut ? w->keep : g->count;
 }
 
-static void fail_memory(struct list *w)
-{
-	fault_set(&w->fault, FAULT_FULL, "not enough memory for the list of devices");
-}
-
 /* Returns false if the device comes after this part. */
 static bool offer(void *ctx, const struct held *h)
 {
@@ -456,10 +451,8 @@ static bool offer(void *ctx, const struct held *h)
 	if (g->is_cut && compare_keys(&c.key, &g->at[w->keep - 1].key, w) > 0)
 		return false;
 	memcpy(c.row, h->row, sizeof c.row);
-	if (ARRAY_MORE(g->at, g->count, g->room))
-		g->at[g->count++] = c;
-	else
-		fail_memory(w);
+	ARRAY_MORE(g->at, g->count, g->room);
+	g->at[g->count++] = c;
 	if (g->count / 2 >= w->keep)
 		sort_and_cut(w, g);
 	return !w->fault.code;
@@ -897,10 +890,6 @@ static void write_reply(struct list *w, struct buffer *b)
 	Trac__Held *held[2 * PART_MAX];
 	uint8_t cursor[sizeof(struct held_key) + 4];
 	struct reply_row *row = calloc(2 * w->most + 1, sizeof *row);
-	if (!row) {
-		fail_memory(w);
-		return;
-	}
 	r->held = held;
 	r->stage = stage;
 	w->decrypted = 0;

@@ -193,7 +193,7 @@ static int list_receipts(struct queries *self, const Trac__ReceiptRequest *q, st
 	for (unsigned epoch = 1; me && epoch <= me->epoch; epoch++)
 		scan_receipts(self, t, epoch, q, out);
 	txn_abort(t);
-	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory") : 0;
+	return 0;
 }
 
 static int sign_receipt(const struct queries *self, const Trac__ReceiptRequest *q,

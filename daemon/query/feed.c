@@ -151,7 +151,7 @@ static int write_page(struct queries *self, struct page *p, struct fault *f)
 	cursor_write(&p->cursor, &text);
 	p->next = (char *)text.data;
 	if (text.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory");
+		rc = buffer_check(&text, FAULT_WORDS("the answer"), f);
 	else if (p->found.count)
 		rc = bundler_make_of(self, &p->found, write_reply, p, f);
 	else
@@ -166,11 +166,6 @@ void query_answer_feed(struct queries *self, const Trac__Request *request, struc
 	struct position at[FEED_EVENTS_MAX];
 	struct page *p = calloc(1, sizeof *p);
 	struct fault f = { 0 };
-	if (!p) {
-		fault_set(&f, FAULT_FULL, "not enough memory");
-		reply_refusal(&f, b);
-		return;
-	}
 	p->queries = self;
 	p->most = q->most && q->most < FEED_EVENTS_MAX ? q->most : FEED_EVENTS_MAX;
 	p->found.at = at;

@@ -63,8 +63,6 @@ static int add_one(struct found *all, const struct found *one, struct fault *f)
 				 "fewer devices at once",
 				 LOOKUP_WIDE_EVENTS_MAX);
 	more = realloc(all->at, (all->count + one->count + 1) * sizeof *more);
-	if (!more)
-		return fault_set(f, FAULT_FULL, "not enough memory for the lookup");
 	all->at = more;
 	for (unsigned i = 0; i < one->count; i++)
 		all->at[all->count++] = one->at[i];
@@ -129,8 +127,6 @@ static int find_one(struct queries *self, struct txn *t, const char *query, stru
 	if (!ledger_find_held(self->ledger, query, &index))
 		return find_named(self, t, query, found, f);
 	*found = (struct found){ .count = 1, .at = malloc(sizeof *found->at) };
-	if (!found->at)
-		return fault_set(f, FAULT_FULL, "not enough memory for the lookup");
 	found->at[0] = (struct position){ self->own->holding_log, index };
 	return 0;
 }
@@ -229,8 +225,10 @@ static int add_cited(struct queries *self, struct txn *t, const struct member *a
 		if (!e)
 			continue;
 		const Trac__Identifier *listed = receipt_find_listed(line, e);
-		rc = listed && listed->value ? lookup_text(index, t, listed->value, &one, f)
-					     : lookup_entry(index, t, at, &one, f);
+		if (listed && listed->value)
+			rc = lookup_text(index, t, listed->value, &one, f);
+		else
+			lookup_entry(index, t, at, &one);
 		if (rc == 0)
 			rc = add_one(found, &one, f);
 		list_replacements(self, t, author, e->id.data, &ids);

@@ -35,10 +35,10 @@ struct found;
 /*
  * The identifiers for which hubs are asked, each once: those of the request, and the strong ones of
  * the devices in what is held here, as a hub may not know yet that they belong together. Of a lot
- * or donor only the latter. None: nothing may be asked. -1: no memory.
+ * or donor only the latter. None: nothing may be asked.
  */
-int lookup_values(struct queries *self, const Trac__LookupRequest *q, const Trac__Bundle *held,
-		  struct values *out);
+void lookup_values(struct queries *self, const Trac__LookupRequest *q, const Trac__Bundle *held,
+		   struct values *out);
 /* The identifiers of disks and the strong ones of devices in these events, each once. They are for
  * questions to this node itself. */
 void event_values(const Trac__Bundle *b, struct values *out);

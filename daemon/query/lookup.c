@@ -24,8 +24,8 @@ struct bundling {
 	struct txn *txn;
 	struct queries *queries;
 	struct arena *arena;      /* NULL until the first allocation */
-	bool failed;              /* no memory, or damage in the store */
-	struct fault fault;       /* reason, unless there was no memory */
+	bool failed;              /* damage in the store */
+	struct fault fault;       /* reason */
 	size_t bytes;             /* size of entries and proofs so far */
 	bool is_for_trac;         /* Other readers have the registry, and need no member log. */
 	struct span members_root; /* of the copy that the client has; may be empty */
@@ -36,12 +36,7 @@ static void *get(struct bundling *b, size_t size)
 {
 	if (!b->arena)
 		b->arena = arena_create(32768, SIZE_MAX);
-	void *p = b->arena ? arena_alloc(b->arena, size) : NULL;
-	if (!p) {
-		b->failed = true;
-		return NULL;
-	}
-	return memset(p, 0, size);
+	return arena_calloc(b->arena, size);
 }
 
 static void place_held(const struct queries *self, struct found *found)
@@ -92,8 +87,6 @@ static Trac__ProvedEntry *new_entry(struct bundling *b, uint32_t log, uint64_t i
 				     aside ? index - self->own->size : index };
 	Trac__ProvedEntry *e = get(b, sizeof *e);
 	struct span bytes;
-	if (!e)
-		return NULL;
 	trac__proved_entry__init(e);
 	if (!log_entry(b->txn, at.log, at.index, &bytes)) {
 		log_line(LOG_BUG, "lookup: log %u has no entry %llu", log,
@@ -116,8 +109,6 @@ static Trac__ProvedLog *new_log(struct bundling *b, uint32_t number, size_t coun
 	char *origin = get(b, ORIGIN_MAX + 1), stored[ORIGIN_MAX + 1];
 	struct span note;
 	memset(head, 0, sizeof *head);
-	if (!l || !origin)
-		return NULL;
 	trac__proved_log__init(l);
 	log_origin(b->txn, number, stored);
 	l->has_branch = l->branch = branch_main(stored, origin);
@@ -159,8 +150,6 @@ static size_t add_hashes(struct bundling *b, const struct proof *proof,
 		left--;
 	}
 	*out = get(b, proof->count * sizeof **out + own * HASH_SIZE);
-	if (!*out)
-		return 0;
 	uint8_t *hash = memcpy(*out + proof->count, proof->hash, own * HASH_SIZE);
 	for (size_t i = 0; i < proof->count; i++)
 		(*out)[i] = i < own ? (ProtobufCBinaryData){ HASH_SIZE, hash + i * HASH_SIZE }
@@ -296,8 +285,6 @@ static void add_fork(struct bundling *b, uint32_t log)
 		return;
 	k = get(b, sizeof *k);
 	text = get(b, ORIGIN_MAX + 1 + sizeof row.from);
-	if (!k || !text)
-		return;
 	trac__known_fork__init(k);
 	log_origin(b->txn, log, text);
 	k->origin = text;
@@ -315,8 +302,6 @@ static void add_fork(struct bundling *b, uint32_t log)
 static void add_forks(const struct queries *self, struct bundling *b, const struct found *found)
 {
 	b->bundle.fork = get(b, (b->bundle.n_log + 1) * sizeof *b->bundle.fork);
-	if (!b->bundle.fork)
-		return;
 	add_fork(b, ledger_member_log(self->ledger));
 	for (unsigned i = 0; i < found->count && !b->failed; i++) {
 		if (i == 0 || found->at[i].log != found->at[i - 1].log)
@@ -432,8 +417,8 @@ static int bundler_fill(struct queries *self, struct bundling *b, const Trac__Lo
 	if (b->failed && b->fault.code)
 		return fault_take(f, b->fault.code, b->fault.text, b->fault.parts);
 	if (b->failed)
-		return fault_set(f, FAULT_FULL, "not enough memory to look up %u events",
-				 found->count);
+		return fault_set(f, FAULT_IO,
+				 "cannot read an entry of a log. Run trac store check");
 	/* An answer about one device leaves half of the space to the member log. A wide answer was
 	 * already cut to fit. */
 	const bool wide = !q || (q->has_scope && q->scope != TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE);
@@ -584,12 +569,6 @@ static struct lookup_task *lookup_create(struct queries *self, const Trac__Reque
 		return NULL;
 	struct lookup_task *l = calloc(1, sizeof *l + (q->n_device + 1) * sizeof *l->code);
 	char **device = calloc(q->n_device + 1, sizeof *device);
-	if (!l || !device) {
-		free(l);
-		free(device);
-		fault_set(f, FAULT_FULL, "not enough memory for the lookup");
-		return NULL;
-	}
 	l->request = *q;
 	l->request.device_code = device;
 	l->request.n_device_code = 0;

@@ -345,8 +345,8 @@ void merge_join(struct lookup_merge *m, struct ledger *snapshot, struct txn *t)
 		.own_size = view.own->size,
 	};
 	struct joined_bundle joined = { .log = NULL };
-	struct fault ignored = { 0 };
-	if (count > 0 && bundle_join(&joined, &q, &ignored) == 0) {
+	if (count > 0) {
+		bundle_join(&joined, &q);
 		note_omissions(m, &joined);
 		make_candidate(m, &joined);
 	}

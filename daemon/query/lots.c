@@ -185,11 +185,8 @@ void query_answer_lots(struct queries *self, const Trac__Request *request, struc
 		return;
 	}
 	struct listing *w = calloc(1, sizeof *w);
-	if (w)
-		*w = (struct listing){ .queries = self, .txn = txn_begin(self->store, false, &f) };
-	else
-		fault_set(&f, FAULT_FULL, "not enough memory for the list of lots");
-	if (!w || !w->txn) {
+	*w = (struct listing){ .queries = self, .txn = txn_begin(self->store, false, &f) };
+	if (!w->txn) {
 		reply_refusal(&f, b);
 		free(w);
 		return;

@@ -103,8 +103,6 @@ int query_list_period(struct queries *self, const Trac__ExplainRequest *q,
 		place.at = (struct position){ get_u24(after + 2), get_u40(after + 5) };
 	}
 	struct page *p = calloc(1, sizeof *p);
-	if (!p)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	p->queries = self;
 	p->member = q->asked->structure;
 	const int rc = write_page(p, place, q->asked->to ? asked->to_month : UINT16_MAX, b, f);

@@ -13,13 +13,9 @@
 #include "proto/redaction/serial_code.h"
 #include "proto/wire/unpack.h"
 
-struct queries *query_create(const struct query_dependencies *d, struct fault *f)
+struct queries *query_create(const struct query_dependencies *d)
 {
 	struct queries *self = malloc(sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*self = (struct queries){
 		.runtime = d->runtime,
 		.keys = d->keys,
@@ -90,11 +86,9 @@ static void keep_once(struct values *v)
 
 void values_add(struct values *v, const char *value)
 {
-	char *copy = ARRAY_MORE(v->value, v->count, v->room) ? strdup(value) : NULL;
-	if (copy)
-		v->value[v->count++] = copy;
-	else
-		v->failed = true;
+	ARRAY_MORE(v->value, v->count, v->room);
+	char *copy = strdup(value);
+	v->value[v->count++] = copy;
 }
 
 /* Labels and scanners give serial numbers in capitals, also the rare ones without a digit. */
@@ -191,13 +185,13 @@ static void add_held(struct values *v, const Trac__Bundle *held)
 	}
 }
 
-int lookup_values(struct queries *self, const Trac__LookupRequest *q, const Trac__Bundle *held,
-		  struct values *out)
+void lookup_values(struct queries *self, const Trac__LookupRequest *q, const Trac__Bundle *held,
+		   struct values *out)
 {
 	const Trac__LookupScope scope = q->has_scope ? q->scope : TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE;
 	*out = (struct values){ 0 };
 	if (scope == TRAC__LOOKUP_SCOPE__LOOKUP_WATCH)
-		return 0;
+		return;
 	for (size_t i = 0; i < q->n_device; i++)
 		add_typed(self, out, q->device[i]);
 	if (scope == TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE)
@@ -207,7 +201,6 @@ int lookup_values(struct queries *self, const Trac__LookupRequest *q, const Trac
 	    || scope == TRAC__LOOKUP_SCOPE__LOOKUP_LOT || scope == TRAC__LOOKUP_SCOPE__LOOKUP_DONOR)
 		add_held(out, held);
 	keep_once(out);
-	return out->failed ? -1 : 0;
 }
 
 static void add_ident(void *ctx, const struct ident *id)

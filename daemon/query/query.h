@@ -32,7 +32,7 @@ struct query_dependencies {
 	struct privatedb *privatedb;
 };
 
-struct queries *query_create(const struct query_dependencies *d, struct fault *f);
+struct queries *query_create(const struct query_dependencies *d);
 void query_destroy(struct queries *self);
 
 /* --- handlers of requests (daemon/server/requests.c). Each writes one packed Reply. --- */
@@ -129,7 +129,6 @@ void query_append_contact(const struct queries *self, struct buffer *reply);
 struct values {
 	unsigned count, room;
 	char **value; /* owned */
-	bool failed;  /* no memory: some are missing */
 };
 
 void values_add(struct values *v, const char *value);

@@ -75,11 +75,11 @@ static bool add_key(void *ctx, const char *key, const char *text)
 {
 	struct words *w = ctx;
 	(void)text;
-	if (w->key_count - w->keys_before_word == TYPED_KEYS_MAX
-	    || !ARRAY_MORE(w->key, w->key_count, w->key_room)) {
+	if (w->key_count - w->keys_before_word == TYPED_KEYS_MAX) {
 		w->common |= w->seen;
 		return false;
 	}
+	ARRAY_MORE(w->key, w->key_count, w->key_room);
 	struct typed_key *to = &w->key[w->key_count++];
 	*to = (struct typed_key){ .word = w->seen };
 	strncpy(to->text, key, sizeof to->text - 1);
@@ -145,10 +145,8 @@ static void find_typed_keys(struct words *w)
 	for (unsigned i = 0; i < w->key_count; i++) {
 		struct typed_key *key = &w->key[i];
 		w->common |= locate(w, key) ? 0 : key->word;
-		const int rc = hashtable_add(&w->key_hash, key->at.log ? page_hash(key->at)
-								       : hash_text(key->text));
-		if (rc < 0)
-			w->common = all_words(w);
+		hashtable_add(&w->key_hash,
+			      key->at.log ? page_hash(key->at) : hash_text(key->text));
 	}
 	if (db && w->common)
 		find_kinds(w, db);

@@ -343,14 +343,12 @@ void clock_watch_read_log(struct record *self, struct txn *t, uint32_t log)
 
 /* --- life cycle --- */
 
-int clock_watch_create(struct record *self, struct txn *t, struct fault *f)
+void clock_watch_create(struct record *self, struct txn *t)
 {
 	static const struct replication_observer observer = { .link_up = on_link_up,
 							      .question = on_question };
 	const struct own_log *own = self->own;
 	struct clock_watch *w = self->clock = calloc(1, sizeof *w);
-	if (!w)
-		return fault_set(f, FAULT_FULL, "not enough memory to watch the clock");
 	clock_watch_read_log(self, t, own->holding_size > 0 ? own->holding_log : own->number);
 	clock_history_read(self->settings->home, &w->saved);
 	w->verdict.history = w->saved;
@@ -366,7 +364,6 @@ int clock_watch_create(struct record *self, struct txn *t, struct fault *f)
 	job_init(&w->look, self->runtime, "check the clock", on_look, self);
 	replication_observe(self->replication, &observer, self);
 	runtime_set_clock_check(self->runtime, check_irreversible, self);
-	return 0;
 }
 
 void clock_watch_destroy(struct record *self)

@@ -58,8 +58,10 @@ static int follow_entry(struct record *self, struct private_db *db, struct txn *
 	int rc = 0;
 	for (unsigned i = 0; !is_own && i < found.count; i++)
 		is_own = ledger_is_author(self->ledger, t, found.at[i].log);
-	if (is_own && (add_found_events(self, t, &found, &h) < 0 || history_compute(&h) < 0))
-		rc = fault_set(f, FAULT_FULL, "not enough memory");
+	if (is_own) {
+		add_found_events(self, t, &found, &h);
+		history_compute(&h);
+	}
 	for (unsigned i = 0; rc == 0 && i < h.lives.count; i++)
 		rc = update_requests(self, db, &h.lives.life[i], f);
 	history_clear(&h);
@@ -99,8 +101,10 @@ static int follow_logs(struct record *self, struct private_db *db, struct fault 
 	const int64_t until_ms = clock_mono_ms() + STEP_MS;
 	struct txn *t = txn_begin(self->store, false, f);
 	int rc = t ? 0 : -1;
-	while (t && d->count < log_last(t) && ARRAY_MORE(d->next, d->count, d->capacity))
+	while (t && d->count < log_last(t)) {
+		ARRAY_MORE(d->next, d->count, d->capacity);
 		d->next[d->count++] = 0;
+	}
 	for (uint32_t log = 1; rc == 0 && log <= d->count; log++)
 		rc = follow_log(self, db, t, log, until_ms, f);
 	txn_abort(t);

@@ -46,7 +46,7 @@ struct recorder_part {
 
 /* --- recorder.c --- */
 
-int recorder_create(struct record *self, struct fault *f);
+void recorder_create(struct record *self);
 void recorder_destroy(struct record *self);
 /* Appends the waiting events to the ledger, and answers their requests. */
 void recorder_flush(struct record *self);
@@ -69,9 +69,9 @@ int retry_check(struct record *self, Trac__Event *sent, unsigned given, struct s
 
 /* --- prepare.c --- */
 
-/* Adds stored events to a history. Returns -1 if memory runs out. */
-int add_found_events(struct record *self, struct txn *t, const struct found *found,
-		     struct history *h);
+/* Adds stored events to a history. */
+void add_found_events(struct record *self, struct txn *t, const struct found *found,
+		      struct history *h);
 /* Returns true if the event can change which hand-overs were delivery errors. */
 bool may_change_delivery(const Trac__Event *e);
 /* Returns true if the event could pass an agreement on, or could inherit one. */
@@ -105,7 +105,7 @@ void deliveries_schedule(struct record *self);
 
 /* --- clock_watch.c --- */
 
-int clock_watch_create(struct record *self, struct txn *t, struct fault *f);
+void clock_watch_create(struct record *self, struct txn *t);
 void clock_watch_destroy(struct record *self);
 void clock_watch_note_event(struct record *self, int64_t recorded_ms);
 /* Notes the last event of that log, which must belong to this node. */

@@ -74,23 +74,22 @@ struct recorded_history {
 	const struct life *life;        /* its device, or NULL */
 };
 
-static int add_stored(struct record *self, struct txn *t, struct position at, struct history *h)
+static void add_stored(struct record *self, struct txn *t, struct position at, struct history *h)
 {
 	const struct figures_rules rules = ledger_counting_rules(self->ledger);
 	char origin[ORIGIN_MAX + 1];
 	Trac__Event *e = log_origin(t, at.log, origin) ? event_stored(t, at) : NULL;
 	if (!e)
-		return 0;
-	return history_own(h, e) < 0 ? -1 : standing_add_event(h, &rules, origin, at.index, e);
+		return;
+	history_own(h, e);
+	standing_add_event(h, &rules, origin, at.index, e);
 }
 
-int add_found_events(struct record *self, struct txn *t, const struct found *found,
-		     struct history *h)
+void add_found_events(struct record *self, struct txn *t, const struct found *found,
+		      struct history *h)
 {
-	int rc = 0;
-	for (unsigned i = 0; rc == 0 && i < found->count; i++)
-		rc = add_stored(self, t, found->at[i], h);
-	return rc;
+	for (unsigned i = 0; i < found->count; i++)
+		add_stored(self, t, found->at[i], h);
 }
 
 bool may_change_delivery(const Trac__Event *e)
@@ -112,7 +111,7 @@ static bool may_concern(const struct history *h, const char *value, struct span 
 	return is_found;
 }
 
-static int add_waiting(const struct record *self, const char *value, struct history *h)
+static void add_waiting(const struct record *self, const char *value, struct history *h)
 {
 	struct fault ignored; /* The recorder has checked the event. */
 	for (unsigned i = 0; i < recorder_count(self); i++) {
@@ -120,11 +119,9 @@ static int add_waiting(const struct record *self, const char *value, struct hist
 		Trac__Event *e = may_concern(h, value, bytes) ? event_open(bytes, &ignored) : NULL;
 		if (!e)
 			continue;
-		if (history_own(h, e) < 0
-		    || history_add_pending(h, e, self->settings->member, i) < 0)
-			return -1;
+		history_own(h, e);
+		history_add_pending(h, e, self->settings->member, i);
 	}
-	return 0;
 }
 
 static const struct life *find_life(const struct lives *all, const struct life_input *input)
@@ -173,12 +170,11 @@ static int recorded_history_fold(struct record *self, struct txn *t, const Trac_
 		return 0;
 	if (lookup_text(ledger_index(self->ledger), t, value, &found, f) < 0)
 		return -1;
-	const int rc = add_found_events(self, t, &found, h);
+	add_found_events(self, t, &found, h);
 	free(found.at);
-	if (rc < 0 || add_waiting(self, value, h) < 0
-	    || history_add_pending(h, e, self->settings->member, recorder_count(self)) < 0
-	    || history_compute(h) < 0)
-		return fault_set(f, FAULT_FULL, "not enough memory");
+	add_waiting(self, value, h);
+	history_add_pending(h, e, self->settings->member, recorder_count(self));
+	history_compute(h);
 	out->added = &h->input[h->count - 1];
 	out->life = find_life(&h->lives, out->added);
 	return 0;

@@ -37,9 +37,9 @@ static int read_times(struct record *self, struct fault *f)
 		return -1;
 	for (uint32_t log = 1; log <= log_last(t); log++)
 		cosigned_read_times(self, t, log);
-	const int rc = clock_watch_create(self, t, f);
+	clock_watch_create(self, t);
 	txn_abort(t);
-	return rc;
+	return 0;
 }
 
 static const struct batch_source source = { flush, save_rows };
@@ -48,10 +48,6 @@ static const struct ledger_observer observer = { .committed = on_committed };
 struct record *record_create(const struct record_dependencies *d, struct fault *f)
 {
 	struct record *self = malloc(sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*self = (struct record){
 		.runtime = d->runtime,
 		.keys = d->keys,
@@ -64,7 +60,8 @@ struct record *record_create(const struct record_dependencies *d, struct fault *
 		.own = ledger_own_log(d->ledger),
 	};
 	deliveries_start(self);
-	if (recorder_create(self, f) < 0 || read_times(self, f) < 0) {
+	recorder_create(self);
+	if (read_times(self, f) < 0) {
 		record_destroy(self);
 		return NULL;
 	}

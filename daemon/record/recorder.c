@@ -52,17 +52,14 @@ static void on_flush(void *record)
 	recorder_flush(record);
 }
 
-int recorder_create(struct record *self, struct fault *f)
+void recorder_create(struct record *self)
 {
 	struct recorder *r = calloc(1, sizeof *r);
-	if (!r)
-		return fault_set(f, FAULT_FULL, "not enough memory to record events");
 	self->recorder = r;
 	job_init(&r->flush, self->runtime, "record events", on_flush, self);
 	buffer_init(&r->bytes, COMMIT_BYTES_MAX + CONTROL_BYTES_MAX);
 	/* no event has more in its keys than in its bytes, but for their headers */
 	buffer_init(&r->keys, 2 * (COMMIT_BYTES_MAX + CONTROL_BYTES_MAX));
-	return 0;
 }
 
 static void recorder_reset(struct record *self)
@@ -230,9 +227,9 @@ static int take_event(struct record *self, struct txn *reader, unsigned position
 	} else if (given && check_retry(self, reader, it, e, given, f) < 0) {
 		return -1;
 	}
-	if (r->bytes.failed || r->keys.failed || hashtable_add(&r->by_id, id_hash(it->id)) < 0)
-		return fault_set(f, FAULT_FULL, "not enough memory for %zu bytes of events",
-				 bytes.size);
+	if (buffer_check(r->keys.failed ? &r->keys : &r->bytes, FAULT_WORDS("the list"), f) < 0)
+		return -1;
+	hashtable_add(&r->by_id, id_hash(it->id));
 	return 0;
 }
 

@@ -126,9 +126,8 @@ int sign_merge_cosignatures(const struct replica *r, const struct log_copy *log,
 		return -1;
 	const bool is_stored = find_stored(log, checkpoint, &stored);
 	cosign_merge(out, is_stored ? &stored : NULL, &checkpoint->note, key, r->registry);
-	if (out->failed)
-		return fault_set(f, FAULT_FULL, "not enough memory for a checkpoint of %s",
-				 checkpoint->c.origin);
+	if (buffer_check(out, FAULT_WORDS("the signed text"), f) < 0)
+		return -1;
 	recover_cosignature(r, log, checkpoint, key);
 	return 0;
 }
@@ -153,7 +152,7 @@ static int store_cosignature(const struct replica *r, const struct log_copy *log
 		goto out;
 	cosign_merge(&merged, &stored, &cosigned, key, r->registry);
 	if (merged.failed) {
-		fault_set(f, FAULT_FULL, "not enough memory for a cosignature");
+		buffer_check(&merged, FAULT_WORDS("the signed text"), f);
 		goto out;
 	}
 	log->storage->write_cosigned(log, &proved->head, time_s,

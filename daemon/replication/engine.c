@@ -28,14 +28,11 @@ struct engine {
 
 static void on_wake(void *ctx);
 
-int engine_create(struct replication *self, struct fault *f)
+void engine_create(struct replication *self)
 {
 	self->engine = calloc(1, sizeof *self->engine);
-	if (!self->engine)
-		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
 	job_init(&self->engine->wake, self->runtime, "wake the state machine", on_wake, self);
 	self->engine->clock_offset_ms = clock_wall_ms() - clock_mono_ms();
-	return 0;
 }
 
 void engine_destroy(struct replication *self)
@@ -202,7 +199,7 @@ void replication_update_keys(struct replication *self)
 						.is_set = !ledger_may_sign(self->ledger) });
 }
 
-int replication_create_gossip(struct replication *self, struct fault *f)
+void replication_create_gossip(struct replication *self)
 {
 	const struct settings *s = self->settings;
 	uint8_t key[DIALS_MAX][LINK_KEY_SIZE];
@@ -226,9 +223,6 @@ int replication_create_gossip(struct replication *self, struct fault *f)
 	};
 	read_dial_keys(self, key);
 	self->gossip = gossip_create(&c, self->registry);
-	if (!self->gossip)
-		return fault_set(f, FAULT_FULL, "not enough memory to start replication");
 	replication_update_keys(self);
 	recovery_load(self);
-	return 0;
 }

@@ -96,8 +96,9 @@ int epoch_restart(struct replication *self, struct fault *f)
 	self->gossip = NULL;
 	const int rc = ledger_adopt_log(
 		self->ledger, registry_by_name(self->registry, self->settings->member)->origin, f);
-	if (rc < 0 || replication_create_gossip(self, f) < 0)
+	if (rc < 0)
 		return -1;
+	replication_create_gossip(self);
 	/* the new state machine knows nothing of what the old one has told */
 	for (enum topic t = TOPIC_OWN_LOG; t <= TOPIC_CLAIM; t++)
 		alert_clear(self->runtime, t);

@@ -118,7 +118,7 @@ int segment_open_with(const uint8_t key[LOCK_KEY_SIZE], struct span segment, str
 /* --- report_keys.c --- */
 
 /* Call it when the registry is loaded, and before entries are counted. */
-int report_keys_create(struct replication *self, struct fault *f);
+void report_keys_create(struct replication *self);
 void report_keys_destroy(struct replication *self);
 /* Call it when a log has changed. */
 void report_keys_follow(struct replication *self, const struct log_id *log);
@@ -127,10 +127,10 @@ Trac__Event *report_keys_open(void *replication, const Trac__Event *e);
 
 /* --- engine.c --- */
 
-int engine_create(struct replication *self, struct fault *f);
+void engine_create(struct replication *self);
 void engine_destroy(struct replication *self);
 /* Creates the state machine from the settings and the state of the ledger. */
-int replication_create_gossip(struct replication *self, struct fault *f);
+void replication_create_gossip(struct replication *self);
 /* Passes the present addresses and keys of the peers to the state machine and to tracd-net. */
 void replication_update_dials(struct replication *self);
 /* Suspends signing while this node's keys may not continue its log. */

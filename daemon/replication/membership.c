@@ -64,7 +64,7 @@ static int sign_members(struct replication *self, struct txn *t, const struct si
 	checkpoint_write(&c, &text);
 	registry_successions(self->registry, &text);
 	if (text.failed)
-		fault_set(f, FAULT_FULL, "not enough memory for a checkpoint of %s", c.origin);
+		buffer_check(&text, FAULT_WORDS("the signed text"), f);
 	else if (note_sign(&note, (struct span){ text.data, text.used }, s, f) == 0)
 		rc = take_own(self, t, (struct span){ note.data, note.used }, f);
 out:

@@ -60,7 +60,7 @@ int quarantine_begin(struct replication *self, struct fault *f)
 	struct fault ignored;
 	int rc;
 	if (!ledger_index(self->ledger))
-		return fault_set(f, FAULT_FULL, "not enough memory");
+		return fault_set(f, FAULT_IO, "the index is not available. Restart tracd");
 	ledger_settle(self->ledger);
 	if (runtime_is_stopping(self->runtime))
 		return 0;

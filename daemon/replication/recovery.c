@@ -18,6 +18,8 @@
 
 #define CONFIRMED_LINE "confirmed %s\n"
 #define LINE_BYTES_MAX (sizeof CONFIRMED_LINE + MEMBER_NAME_MAX)
+#define RECOVERY_QUARANTINE "quarantine\n"
+#define RECOVERY_CONSENT "consent\n"
 #define FILE_BYTES_MAX ((MEMBERS_MAX + 2) * LINE_BYTES_MAX)
 
 static bool is_recovering(const struct replication *self)

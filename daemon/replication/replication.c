@@ -27,8 +27,9 @@ static int open_parts(struct replication *self, struct fault *f)
 	if (standalone_open(self, f) < 0 || open_transport(self, f) < 0
 	    || watermark_begin(self->ledger, f) < 0 || membership_open(self, &is_founding, f) < 0
 	    || epoch_open(self, f) < 0 || rekey_open(self, f) < 0 || scope_open(self, f) < 0
-	    || watermark_open(self->ledger, f) < 0 || report_keys_create(self, f) < 0)
+	    || watermark_open(self->ledger, f) < 0)
 		return -1;
+	report_keys_create(self);
 	if (ledger_is_standalone(self->ledger))
 		return watermark_check_standalone(self->ledger, f);
 	return watermark_check_store(self->ledger, is_founding, rekey_is_misnamed(self), f);
@@ -43,10 +44,6 @@ static void maintain(void *ctx)
 struct replication *replication_create(const struct replication_dependencies *d, struct fault *f)
 {
 	struct replication *self = malloc(sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*self = (struct replication){
 		.runtime = d->runtime,
 		.keys = d->keys,
@@ -116,8 +113,9 @@ int replication_prepare(struct replication *self, struct fault *f)
 		.log_changed = on_log_changed,
 		.members_changed = on_members_changed,
 	};
-	if (replication_create_gossip(self, f) < 0 || engine_create(self, f) < 0
-	    || asker_create(self, f) < 0)
+	replication_create_gossip(self);
+	engine_create(self);
+	if (asker_create(self, f) < 0)
 		return -1;
 	ledger_observe(self->ledger, &observer, self);
 	epoch_follow(self);

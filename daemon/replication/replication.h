@@ -145,7 +145,7 @@ void replication_notify_log(struct replication *self, const struct log_id *log);
 /* A node tries the hubs that it dials, and as many that dial it. */
 #define ROUTES_MAX (2 * DIALS_MAX)
 
-/* Returns false if memory is short. */
+/* Returns false if the message is too large. */
 bool relay_sign(struct replication *self, struct gossip *g);
 /* Signs a message and sends it. */
 void relay_send(struct replication *self, uint32_t link, struct gossip *g);

@@ -129,9 +129,9 @@ static bool add_key(struct replication *self, struct txn *t, struct reader *r, s
 	const bool is_needed = !report || open_sheet(self, report, &body) < 0;
 	unpack_free(report);
 	buffer_clear(&body);
-	if (!is_needed || keys->count == KEYS_MAX
-	    || !ARRAY_MORE(keys->item, keys->count, keys->room))
+	if (!is_needed || keys->count == KEYS_MAX)
 		return false;
+	ARRAY_MORE(keys->item, keys->count, keys->room);
 	memcpy(&keys->item[keys->count++], key, sizeof(struct report_key));
 	return true;
 }
@@ -193,18 +193,15 @@ static void on_update(void *ctx)
 		log_line(LOG_NOTE, "received the monthly totals of a revoked workshop");
 }
 
-int report_keys_create(struct replication *self, struct fault *f)
+void report_keys_create(struct replication *self)
 {
 	if (self->settings->role != TRAC__ROLE__HUB)
-		return 0;
+		return;
 	self->report_keys = calloc(1, sizeof *self->report_keys);
-	if (!self->report_keys)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	job_init(&self->report_keys->update, self->runtime, "read the keys of reports", on_update,
 		 self);
 	examine(self, true);
 	job_schedule(&self->report_keys->update, 0);
-	return 0;
 }
 
 void report_keys_follow(struct replication *self, const struct log_id *log)

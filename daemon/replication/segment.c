@@ -45,13 +45,7 @@ int segment_seal(const struct replication *self, enum segment_readers readers, s
 	uint8_t *sealed = malloc(size), key[LOCK_KEY_SIZE];
 	int rc = -1;
 	buffer_reset(out);
-	if (!sealed)
-		fault_set(f, FAULT_FULL,
-			  "not enough memory for %zu bytes of data for the USB "
-			  "drive",
-			  size);
-	else
-		rc = random_fill(key, sizeof key, f);
+	rc = random_fill(key, sizeof key, f);
 	if (rc == 0) {
 		lock_make(key, body, sealed);
 		write_boxes(self, readers, key, out);
@@ -59,11 +53,8 @@ int segment_seal(const struct replication *self, enum segment_readers readers, s
 		explicit_bzero(key, sizeof key);
 	}
 	free(sealed);
-	if (rc == 0 && out->failed)
-		return fault_set(f, FAULT_FULL,
-				 "not enough memory for %zu bytes of data for the "
-				 "USB drive",
-				 size);
+	if (rc == 0)
+		rc = buffer_check(out, FAULT_WORDS("the file for the USB drive"), f);
 	return rc;
 }
 /* Returns the number of boxes, and leaves the reader at the first. */
@@ -107,7 +98,7 @@ int segment_open_with(const uint8_t key[LOCK_KEY_SIZE], struct span segment, str
 	if (r.failed || r.left < LOCK_BYTES)
 		return -1;
 	uint8_t *open = malloc(r.left);
-	if (open && lock_open(key, (struct span){ r.data, r.left }, open) == 0) {
+	if (lock_open(key, (struct span){ r.data, r.left }, open) == 0) {
 		write_bytes(body, open, r.left - LOCK_BYTES);
 		rc = body->failed ? -1 : 0;
 	}

@@ -132,8 +132,6 @@ static int rewrite_log(struct replication *self, struct txn *t, const uint64_t *
 		if (rc == 0)
 			write_span(&tail, one);
 	}
-	if (rc == 0 && tail.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory to erase a name");
 	if (rc == 0) {
 		/* The file is rewritten next, so the old rows cannot be deleted in slices. */
 		progress_drop_figures(t);

@@ -405,8 +405,6 @@ int transport_create(struct replication *self, const uint8_t secret[32], transpo
 {
 	static const struct child_calls calls = { on_started, on_message, on_ended };
 	struct transport *t = calloc(1, sizeof *t);
-	if (!t)
-		return fault_set(f, FAULT_FULL, "not enough memory for network connections");
 	self->transport = t;
 	t->report = report;
 	buffer_init(&t->out, IPC_BYTES_MAX);

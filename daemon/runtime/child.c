@@ -145,15 +145,13 @@ static int join(struct child *c, const struct spawned *s, struct fault *f)
 	};
 	fcntl(s->said, F_SETFL, O_NONBLOCK);
 	c->hearing = event_new(c->runtime->base, s->said, EV_READ | EV_PERSIST, on_said, c);
-	if (c->hearing)
-		event_add(c->hearing, NULL);
-	else
-		close(s->said);
+	event_add(c->hearing, NULL);
 	c->channel = channel_create(c->runtime->base, s->fd, IPC_BYTES_MAX, QUEUE_BYTES, &calls);
 	if (c->channel)
 		return 0;
+	fault_set(f, FAULT_FULL, "%s: %s", c->name, strerror(errno));
 	hear_no_more(c);
-	return fault_set(f, FAULT_FULL, "cannot start %s: not enough memory", c->name);
+	return -1;
 }
 
 int child_start(struct child *c, struct fault *f)

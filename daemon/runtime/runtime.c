@@ -21,11 +21,10 @@ struct runtime *runtime_create(const struct settings *settings, struct spawner *
 			       struct fault *f)
 {
 	struct runtime *self = calloc(1, sizeof *self);
-	if (self)
-		self->base = event_base_new();
-	if (!self || !self->base || event_base_priority_init(self->base, PRIORITIES) < 0) {
+	self->base = event_base_new();
+	if (!self->base || event_base_priority_init(self->base, PRIORITIES) < 0) {
+		fault_set(f, FAULT_FULL, "%s: %s", "epoll", strerror(errno));
 		runtime_destroy(self);
-		fault_set(f, FAULT_FULL, "not enough memory for the event loop");
 		return NULL;
 	}
 	self->settings = *settings;

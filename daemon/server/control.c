@@ -325,8 +325,9 @@ static int listen_there(struct server *self, struct fault *f)
 	fresh = evconnlistener_new(runtime_event_base(self->runtime), on_accept, self,
 				   LEV_OPT_CLOSE_ON_FREE | LEV_OPT_CLOSE_ON_EXEC, 0, fd);
 	if (!fresh) {
+		fault_set(f, FAULT_FULL, "%s: %s", "listen", strerror(errno));
 		close(fd);
-		return fault_set(f, FAULT_FULL, "not enough memory for the control socket");
+		return -1;
 	}
 	if (k->listener)
 		evconnlistener_free(k->listener);
@@ -357,8 +358,6 @@ void control_check_socket(struct server *self)
 int server_listen(struct server *self, struct fault *f)
 {
 	struct control *k = calloc(1, sizeof *k);
-	if (!k)
-		return fault_set(f, FAULT_FULL, "not enough memory for the control socket");
 	self->control = k;
 	buffer_init(&k->out, BUNDLE_WIDE_BYTES_MAX);
 	if (snprintf(k->path, sizeof k->path, "%s/tracd.sock", self->settings->home)

@@ -125,7 +125,7 @@ request_handler answer_sync;
 
 /* --- web.c --- */
 
-int web_create(struct server *self, struct fault *f);
+void web_create(struct server *self);
 void web_destroy(struct server *self);
 /* The port on which it listens; 0: none. */
 unsigned web_port(const struct server *self);

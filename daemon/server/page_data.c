@@ -142,8 +142,6 @@ int page_directory_facts(struct server *self, struct buffer *out, struct fault *
 	const unsigned members = registry_count(self->registry);
 	const struct member *me = registry_by_name(self->registry, self->settings->member);
 	struct facts_directory d = { .entry = calloc(members + 1, sizeof *d.entry) };
-	if (!d.entry)
-		return fault_set(f, FAULT_FULL, "not enough memory for the workshops");
 	if (me && *me->region)
 		snprintf(d.region, sizeof d.region, "R%s", me->region);
 	struct txn *t = txn_begin(ledger_store(self->ledger), false, f);

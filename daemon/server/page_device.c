@@ -36,12 +36,10 @@ static void folded_clear(struct folded *d)
 	bundle_clear(&d->bundle);
 }
 
-static int fold(struct folded *d, struct fault *f)
+static void fold(struct folded *d)
 {
-	if (history_add_bundle(&d->history, &d->bundle, NULL) < 0
-	    || history_compute(&d->history) < 0)
-		return fault_set(f, FAULT_FULL, "not enough memory for the page of a device");
-	return 0;
+	history_add_bundle(&d->history, &d->bundle, NULL);
+	history_compute(&d->history);
 }
 
 static void pack_bundle(void *ctx, Trac__Bundle *bundle)
@@ -367,7 +365,7 @@ int page_device_facts(struct server *self, const char *code, struct buffer *out,
 	if (label_typed(code, value) != TYPED_WRONG && label_read(value, label)) {
 		rc = device_ask(self, label, TRAC__LOOKUP_SCOPE__LOOKUP_DEVICE, &d, f);
 		if (rc == 0)
-			rc = fold(&d, f);
+			fold(&d);
 		const struct lives *all = &d.history.lives;
 		const int life = rc == 0 ? life_find(all, label, &facts.found) : -1;
 		if (life >= 0)
@@ -436,11 +434,11 @@ static int evaluate_gift(struct server *self, const char *member, const char *re
 	struct facts_device shared = { 0 };
 	struct donation gift = { 0 };
 	struct folded d = { 0 };
-	int rc = device_ask(self, reference, TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT, &d, f) < 0
-			 ? -1
-			 : fold(&d, f);
-	if (rc == 0 && donor_collect(&d.history.lives, &d.history.parts, &choice, &gift) < 0)
-		rc = fault_set(f, FAULT_FULL, "not enough memory");
+	int rc = device_ask(self, reference, TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT, &d, f);
+	if (rc == 0)
+		fold(&d);
+	if (rc == 0)
+		donor_collect(&d.history.lives, &d.history.parts, &choice, &gift);
 	if (rc < 0 || !gift.receipt)
 		goto out;
 	take_workshop(self, &d.bundle, member, &shared);

@@ -26,13 +26,9 @@ static void check_socket(void *ctx)
 
 static const struct replication_observer messages = { .question = on_question };
 
-struct server *server_create(const struct server_dependencies *d, struct fault *f)
+struct server *server_create(const struct server_dependencies *d)
 {
 	struct server *self = malloc(sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*self = (struct server){
 		.runtime = d->runtime,
 		.keys = d->keys,
@@ -50,10 +46,7 @@ struct server *server_create(const struct server_dependencies *d, struct fault *
 		.settings = ledger_settings(d->ledger),
 		.registry = ledger_registry(d->ledger),
 	};
-	if (web_create(self, f) < 0) {
-		server_destroy(self);
-		return NULL;
-	}
+	web_create(self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_HEALTH, check_health, self);
 	runtime_set_maintenance(self->runtime, MAINTAIN_CONTROL_SOCKET, check_socket, self);
 	replication_observe(self->replication, &messages, self);

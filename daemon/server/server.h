@@ -50,7 +50,7 @@ struct server_dependencies {
 	struct partners *partners;
 };
 
-struct server *server_create(const struct server_dependencies *d, struct fault *f);
+struct server *server_create(const struct server_dependencies *d);
 void server_destroy(struct server *self);
 /* Sets the function that applies new settings to the whole node, for trac reload. */
 typedef int server_reloader(void *ctx, char late[SETTINGS_NAMES_MAX], struct fault *f);

@@ -123,13 +123,11 @@ static void answers_fill(struct told_forks *t, uint32_t log, bool proof)
 	t->pointer[t->count++] = &to->fork;
 }
 
-/* Reads the forked logs. Borrows from its transaction until forks_free(). NULL: no memory. */
+/* Reads the forked logs. Borrows from its transaction until forks_free(). */
 static struct told_forks *read_forks(struct server *self, bool proof)
 {
 	struct told_forks *t = calloc(1, sizeof *t);
 	struct fault f;
-	if (!t)
-		return NULL;
 	t->txn = txn_begin(ledger_store(self->ledger), false, &f);
 	const uint32_t last = t->txn ? log_last(t->txn) : 0;
 	t->standing = (struct standing){ self->registry, self->settings->member };
@@ -155,10 +153,8 @@ void answer_evidence(struct server *self, const Trac__Request *request, struct b
 	struct told_forks *t = read_forks(self, true);
 	Trac__EvidenceReply body = TRAC__EVIDENCE_REPLY__INIT;
 	(void)request;
-	if (t) {
-		body.n_fork = t->count;
-		body.fork = t->pointer;
-	}
+	body.n_fork = t->count;
+	body.fork = t->pointer;
 	reply_body(TRAC__REPLY__BODY_EVIDENCE, &body, b);
 	forks_free(t);
 }
@@ -218,6 +214,7 @@ void answer_recover(struct server *self, const Trac__Request *request, struct bu
 	gossip_decide_signing(replication_gossip(self->replication), &decision);
 	SET(&out, log_complete, decision.is_log_complete);
 	SET(&out, second_node, decision.reason == GOSSIP_SECOND_INSTANCE);
+	SET(&out, consented, gossip_has_consent(replication_gossip(self->replication)));
 	out.awaited = awaited;
 	/* No answer can end the quarantine of a forked log. */
 	out.n_awaited = out.quarantine && !out.forked ? list_names(&decision, awaited) : 0;
@@ -423,10 +420,8 @@ void answer_status(struct server *self, const Trac__Request *request, struct buf
 	s.n_dial = fill_dials(self, dial, dials);
 	s.dial = dials;
 	struct told_forks *forks = read_forks(self, false);
-	if (forks) {
-		s.n_fork = forks->count;
-		s.fork = forks->pointer;
-	}
+	s.n_fork = forks->count;
+	s.fork = forks->pointer;
 	reply_body(TRAC__REPLY__BODY_STATUS, &s, b);
 	forks_free(forks);
 }

@@ -179,7 +179,7 @@ static void sync_files(struct server *self, const Trac__SyncRequest *q, struct b
 			       &body);
 	const struct span bytes = { body.data, body.used };
 	if (body.failed)
-		fault_set(&f, FAULT_FULL, "not enough memory to exchange data with the USB drive");
+		buffer_check(&body, FAULT_WORDS("the file for the USB drive"), &f);
 	else if (bytes.size > 0
 		 && segment_seal(self->replication, SEGMENT_ALL, bytes, segment, &f) == 0)
 		SET(&reply, sheet, data_of((struct span){ segment->data, segment->used }));

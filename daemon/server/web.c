@@ -305,12 +305,10 @@ static void on_message(void *ctx, struct span bytes)
 	}
 }
 
-int web_create(struct server *self, struct fault *f)
+void web_create(struct server *self)
 {
 	static const struct child_calls calls = { on_started, on_message, NULL };
 	struct web *w = calloc(1, sizeof *w);
-	if (!w)
-		return fault_set(f, FAULT_FULL, "not enough memory for HTTP");
 	self->web = w;
 	w->figures =
 		(struct call){ .reply.max = BUNDLE_WIDE_BYTES_MAX, .done = on_figures, .ctx = w };
@@ -319,7 +317,6 @@ int web_create(struct server *self, struct fault *f)
 	_Static_assert(WEB_PIECE_MAX + HEADER_ROOM <= IPC_BYTES_MAX, "an answer is one message");
 	buffer_init(&w->answer.body, WEB_PIECE_MAX);
 	child_init(&w->child, self->runtime, SPAWN_HTTP, "tracd-http", &calls, self);
-	return 0;
 }
 
 int server_spawn_http(struct server *self, struct fault *f)

@@ -137,8 +137,6 @@ int usb_write_summary(struct usb *self, uint64_t drive, struct span relayed, str
 	struct buffer body;
 	int rc;
 	item = calloc(LOGS_MAX, sizeof *item);
-	if (!item)
-		return fault_set(f, FAULT_FULL, "not enough memory for the summary of the logs");
 	g.summary.count = list_logs(self, item);
 	g.summary.item = item;
 	buffer_init(&body, SEGMENT_BODY_MAX);
@@ -146,7 +144,7 @@ int usb_write_summary(struct usb *self, uint64_t drive, struct span relayed, str
 	put_question(self, drive, &body);
 	write_bytes(&body, relayed.data, relayed.size);
 	if (body.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory for the summary of the logs");
+		rc = buffer_check(&body, FAULT_WORDS("the file for the USB drive"), f);
 	else
 		rc = segment_seal(self->replication, SEGMENT_ALL,
 				  (struct span){ body.data, body.used }, segment, f);
@@ -202,7 +200,7 @@ void usb_put_missing_logs(struct usb *self, struct span lacks, const bool *membe
 	struct log_size *item = calloc(LOGS_MAX, sizeof *item);
 	struct gossip g = { .type = GOSSIP_SUMMARY };
 	struct gossip_box box;
-	if (item && drive_find(lacks, GOSSIP_SUMMARY, &box)) {
+	if (drive_find(lacks, GOSSIP_SUMMARY, &box)) {
 		g.summary.count = list_more(self->registry, member, &box.msg, item);
 		g.summary.item = item;
 		if (g.summary.count > 0)
@@ -214,13 +212,9 @@ void usb_put_missing_logs(struct usb *self, struct span lacks, const bool *membe
 
 /* --- opening and closing --- */
 
-struct usb *usb_create(const struct usb_dependencies *d, struct fault *f)
+struct usb *usb_create(const struct usb_dependencies *d)
 {
 	struct usb *self = malloc(sizeof *self);
-	if (!self) {
-		fault_set(f, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*self = (struct usb){
 		.runtime = d->runtime,
 		.keys = d->keys,

@@ -31,7 +31,7 @@ struct usb_dependencies {
 	struct replication *replication;
 };
 
-struct usb *usb_create(const struct usb_dependencies *d, struct fault *f);
+struct usb *usb_create(const struct usb_dependencies *d);
 void usb_destroy(struct usb *self);
 
 #define USB_NAME_SIZE 17

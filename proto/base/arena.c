@@ -13,8 +13,6 @@ struct arena *arena_create(size_t block, size_t budget)
 	if (block > budget)
 		block = budget;
 	struct arena *a = malloc(sizeof *a + block);
-	if (!a)
-		return NULL;
 	*a = (struct arena){
 		.at = (uint8_t *)(a + 1),
 		.left = block,
@@ -35,8 +33,6 @@ bool arena_extend(struct arena *a, size_t size)
 	if (block < size)
 		return false;
 	struct chunk *c = malloc(sizeof *c + block);
-	if (!c)
-		return false;
 	c->next = a->more;
 	a->more = c;
 	a->at = (uint8_t *)(c + 1);

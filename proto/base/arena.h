@@ -33,11 +33,11 @@ struct arena {
 };
 
 /* Creates an arena with a first block of this size, but at most budget. budget limits all blocks
- * together. NULL: no memory. */
+ * together. */
 struct arena *arena_create(size_t block, size_t budget);
 void arena_destroy(struct arena *a);
 
-/* Starts a further block of at least this size. false: over budget or no memory. */
+/* Starts a further block of at least this size. false: over budget. */
 bool arena_extend(struct arena *a, size_t size);
 
 #define ARENA_ALIGNMENT sizeof(uint64_t)
@@ -47,7 +47,7 @@ static inline size_t arena_round(size_t size)
 	return (size + ARENA_ALIGNMENT - 1) & ~(ARENA_ALIGNMENT - 1);
 }
 
-/* Returns memory aligned for every type of a message. NULL: over budget or no memory. */
+/* Returns memory aligned for every type of a message. NULL: over budget. */
 static inline void *arena_alloc(struct arena *a, size_t size)
 {
 	if (size > SIZE_MAX - ARENA_ALIGNMENT - ARENA_GAP)

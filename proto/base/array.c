@@ -1,37 +1,31 @@
 /* Arrays that grow. */
 #include "proto/base/array.h"
 
+#include <assert.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define ROOM_FIRST 8u
 
-bool array_grow(void *array, unsigned *room, size_t item_size)
+void array_grow(void *array, unsigned *room, size_t item_size)
 {
 	const unsigned more = *room > 0 ? 2 * *room : ROOM_FIRST;
 	void *items;
-	if (*room > UINT_MAX / 2)
-		return false;
+	assert(*room <= UINT_MAX / 2);
 	/* copied, since a pointer to any type may lie there */
 	memcpy(&items, array, sizeof items);
 	items = reallocarray(items, more, item_size);
-	if (!items)
-		return false;
 	memcpy(array, &items, sizeof items);
 	*room = more;
-	return true;
 }
 
-bool array_extend(void *array, unsigned *count, unsigned new_count, size_t item_size)
+void array_extend(void *array, unsigned *count, unsigned new_count, size_t item_size)
 {
 	char *items;
 	memcpy(&items, array, sizeof items);
 	items = reallocarray(items, new_count, item_size);
-	if (!items)
-		return false;
 	memset(items + *count * item_size, 0, (new_count - *count) * item_size);
 	memcpy(array, &items, sizeof items);
 	*count = new_count;
-	return true;
 }

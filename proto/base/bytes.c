@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/fault.h"
+
 #define BUFFER_FIRST 256
 
 /* The Makefile accepts only little-endian machines. */
@@ -170,6 +172,13 @@ void buffer_reset(struct buffer *b)
 	b->failed = false;
 }
 
+int buffer_check(const struct buffer *b, const char *what, struct fault *f)
+{
+	if (!b->failed)
+		return 0;
+	return fault_set(f, FAULT_LIMIT, "%s is larger than the limit of %zu bytes", what, b->max);
+}
+
 uint8_t *buffer_grow(struct buffer *b, size_t size)
 {
 	assert(b->used <= b->room && b->room <= b->max);
@@ -185,10 +194,6 @@ uint8_t *buffer_grow(struct buffer *b, size_t size)
 		if (room < need)
 			room = need;
 		uint8_t *data = realloc(b->data, room ? room : 1);
-		if (!data) {
-			b->failed = true;
-			return NULL;
-		}
 		b->data = data;
 		b->room = room;
 	}

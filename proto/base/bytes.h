@@ -32,7 +32,7 @@ struct buffer {
 	size_t used;
 	size_t room;
 	size_t max;
-	bool failed;           /* over max, or no memory */
+	bool failed; /* over max */
 };
 
 /* In the order of their bytes; of two that begin alike, the shorter comes first. */
@@ -69,6 +69,9 @@ bool reader_done(const struct reader *r);
 void buffer_init(struct buffer *b, size_t max);
 void buffer_clear(struct buffer *b);    /* frees the memory, keeps max */
 void buffer_reset(struct buffer *b);    /* empties the buffer, keeps the memory */
+struct fault;
+/* Fails with FAULT_LIMIT if a write has passed the limit. `what` is marked with FAULT_WORDS(). */
+int buffer_check(const struct buffer *b, const char *what, struct fault *f);
 /* Appends size bytes that the caller must fill. Returns their address, or NULL on failure. */
 uint8_t *buffer_grow(struct buffer *b, size_t size);
 void write_u8(struct buffer *b, uint8_t v);
@@ -98,6 +101,9 @@ size_t base64_write(char *to, const void *data, size_t size);
 /* Strict: the padding must be canonical and unused bits must be zero. Returns the number of bytes
  * written, or -1 when text is not base64 or needs more than room bytes. */
 long base64_read(void *to, size_t room, const char *text, size_t length);
+/* The same in the alphabet for addresses, without padding. The written text has a terminator. */
+void base64_url_write(struct buffer *out, struct span bytes);
+long base64_url_read(void *to, size_t room, const char *text);
 
 /* True for valid UTF-8 without control characters (below 0x20, 0x7f, U+0080 to U+009F). */
 bool text_is_clean(const char *text, size_t size);

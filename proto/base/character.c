@@ -1,18 +1,26 @@
 /* Decodes and classifies the characters of UTF-8 text. */
 #include "proto/base/character.h"
 
+#include <utf8proc.h>
+
 uint32_t character_at(const char *text, unsigned *size)
 {
-	const unsigned char *t = (const unsigned char *)text;
-	const unsigned more = t[0] < 0x80 ? 0 : t[0] >= 0xf0 ? 3 : t[0] >= 0xe0 ? 2 : 1;
-	uint32_t c = more == 0 ? t[0] : t[0] & (0x3fu >> more);
-	bool broken = t[0] >= 0xf8 || (t[0] >= 0x80 && t[0] < 0xc2);
-	for (unsigned i = 1; i <= more && !broken; i++) {
-		broken = (t[i] & 0xc0) != 0x80;
-		c = c << 6 | (t[i] & 0x3f);
-	}
-	*size = broken ? 1 : more + 1;
-	return broken ? NO_CHARACTER | t[0] : c;
+	utf8proc_int32_t c;
+	const utf8proc_ssize_t bytes = utf8proc_iterate((const uint8_t *)text, -1, &c);
+	*size = bytes > 0 ? (unsigned)bytes : 1;
+	return bytes > 0 ? (uint32_t)c : NO_CHARACTER | (uint8_t)*text;
+}
+
+size_t character_put(char *to, uint32_t c)
+{
+	return (size_t)utf8proc_encode_char((utf8proc_int32_t)c, (uint8_t *)to);
+}
+
+size_t character_boundary(const char *text, size_t at)
+{
+	while (at > 0 && ((uint8_t)text[at] & 0xc0) == 0x80)
+		at--;
+	return at;
 }
 
 bool character_is_hidden(uint32_t c)

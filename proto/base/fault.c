@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "proto/base/bytes.h"
+#include "proto/base/character.h"
 #include "proto/base/template.h"
 
 struct fault_row {
@@ -33,8 +34,7 @@ static void parts_quote(char out[FAULT_PARTS_MAX], const char *text)
 	char clean[FAULT_TEXT_MAX + 4];
 	size_t size = (size_t)snprintf(clean, sizeof clean, "%s", text);
 	if (size > FAULT_TEXT_MAX - 1)
-		for (size = FAULT_TEXT_MAX - 1; ((unsigned char)clean[size] & 0xc0) == 0x80;)
-			size--;
+		size = character_boundary(clean, FAULT_TEXT_MAX - 1);
 	clean[size] = '\0';
 	for (char *at = clean; !text_is_clean(clean, size) && *at; at++)
 		*at = *at >= ' ' && *at < 0x7f ? *at : '?';

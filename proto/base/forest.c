@@ -6,7 +6,7 @@
 uint32_t *forest_create(size_t count)
 {
 	uint32_t *parent = calloc(count + 1, sizeof *parent);
-	for (size_t i = 0; parent && i < count; i++)
+	for (size_t i = 0; i < count; i++)
 		parent[i] = (uint32_t)i;
 	return parent;
 }

@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Creates a forest in which each number is its own root. Free it with free(). NULL: no memory. */
+/* Creates a forest in which each number is its own root. Free it with free(). */
 uint32_t *forest_create(size_t count);
 uint32_t forest_root(uint32_t *parent, uint32_t at);
 /* Joins two trees. The smaller root becomes the root of both. */

@@ -47,32 +47,25 @@ void hashtable_cut(struct hashtable *h, unsigned count)
 	}
 }
 
-static int grow(struct hashtable *h)
+static void grow(struct hashtable *h)
 {
 	const unsigned room = h->room > 0 ? 2 * h->room : ROOM_FIRST;
 	struct hashtable_item *item = reallocarray(h->item, room, sizeof *item);
 	uint32_t *bucket = calloc(room, sizeof *bucket);
-	if (item)
-		h->item = item;
-	if (!item || !bucket) {
-		free(bucket);
-		return -1;
-	}
+	h->item = item;
 	free(h->bucket);
 	h->bucket = bucket;
 	h->room = room;
 	for (uint32_t i = 0; i < h->count; i++)
 		link_item(h, i);
-	return 0;
 }
 
-int hashtable_add(struct hashtable *h, uint64_t hash)
+void hashtable_add(struct hashtable *h, uint64_t hash)
 {
-	if (h->count == h->room && grow(h) < 0)
-		return -1;
+	if (h->count == h->room)
+		grow(h);
 	h->item[h->count].hash = hash;
 	link_item(h, h->count++);
-	return 0;
 }
 
 /* From item number at - 1 on, along the bucket. */

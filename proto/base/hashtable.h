@@ -20,8 +20,8 @@ void hashtable_clear(struct hashtable *h);    /* frees */
 /* Forgets the items from number count on. */
 void hashtable_cut(struct hashtable *h, unsigned count);
 
-/* Adds item number h->count. -1: no memory. */
-int hashtable_add(struct hashtable *h, uint64_t hash);
+/* Adds item number h->count. */
+void hashtable_add(struct hashtable *h, uint64_t hash);
 /* The newest item of that hash, then the next older one; HASHTABLE_END behind the last. */
 uint32_t hashtable_find(const struct hashtable *h, uint64_t hash);
 uint32_t hashtable_next(const struct hashtable *h, uint32_t item);

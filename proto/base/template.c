@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "proto/base/bytes.h"
+#include "proto/base/character.h"
 
 #define ARGUMENTS_MAX 16
 /* A longer argument is not translated. */
@@ -81,9 +82,8 @@ static void put_text(struct out *o, const char *text, const struct conversion *c
 {
 	size_t size = c->has_precision ? strnlen(text, (size_t)c->precision) : strlen(text);
 	bool clean;
-	while (c->has_precision && size > 0 && size == (size_t)c->precision &&
-	       ((unsigned char)text[size] & 0xc0) == 0x80)
-		size--;
+	if (c->has_precision && size == (size_t)c->precision)
+		size = character_boundary(text, size);
 	clean = text_is_clean(text, size);
 
 	for (size_t i = 0; i < size; i++) {

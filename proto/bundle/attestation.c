@@ -31,9 +31,9 @@ bool donor_number(const char *typed, char out[TEXT_MAX + 1])
 
 bool index_list_add(struct index_list *l, uint64_t index)
 {
-	if ((l->count > 0 && index <= l->index[l->count - 1])
-	    || !ARRAY_MORE(l->index, l->count, l->room))
+	if (l->count > 0 && index <= l->index[l->count - 1])
 		return false;
+	ARRAY_MORE(l->index, l->count, l->room);
 	l->index[l->count++] = index;
 	return true;
 }
@@ -44,8 +44,9 @@ struct attested_log *attestation_log(struct attestation *a, const char *origin)
 		if (strcmp(a->log[i].origin, origin) == 0)
 			return &a->log[i];
 	}
-	if (a->log_count == LOGS_MAX || !ARRAY_MORE(a->log, a->log_count, a->log_room))
+	if (a->log_count == LOGS_MAX)
 		return NULL;
+	ARRAY_MORE(a->log, a->log_count, a->log_room);
 	struct attested_log *l = &a->log[a->log_count++];
 	*l = (struct attested_log){ .size = 0 };
 	snprintf(l->origin, sizeof l->origin, "%s", origin);

@@ -44,9 +44,9 @@ struct attestation {
 /* Normalises a SIREN, SIRET or RNA. Anything else may be a name: out is "" and the result false. */
 bool donor_number(const char *typed, char out[TEXT_MAX + 1]);
 
-/* false: the index is not larger than the last one, or there is no memory. */
+/* false: the index is not larger than the last one. */
 bool index_list_add(struct index_list *l, uint64_t index);
-/* Finds a log, or adds it. Valid until the next call. NULL: too many logs, or no memory. */
+/* Finds a log, or adds it. Valid until the next call. NULL: too many logs. */
 struct attested_log *attestation_log(struct attestation *a, const char *origin);
 void attestation_clear(struct attestation *a);
 
@@ -54,8 +54,8 @@ void attestation_clear(struct attestation *a);
 void attestation_write(const struct attestation *a, struct buffer *out);
 /* Appends the text and its signature. */
 void attestation_sign(const struct attestation *a, const struct signer *s, struct buffer *out);
-/* Parses the first attestation of rest and removes it, but does not verify it. false: malformed, or
- * no memory. Call attestation_clear() in either case. */
+/* Parses the first attestation of rest and removes it, but does not verify it. false: malformed.
+ * Call attestation_clear() in either case. */
 bool attestation_take(struct span *rest, struct attestation *out);
 
 /* Appends attestations to a packed bundle that has none, in a form that all versions accept. They

@@ -417,11 +417,6 @@ static int prove_logs(struct opened_bundle *b, struct fault *f)
 		entries += m->log[i]->n_entry;
 	b->entry = calloc(entries + 1, sizeof *b->entry);
 	b->log = calloc(m->n_log + 1, sizeof *b->log);
-	if (!seen || !b->entry || !b->log) {
-		fault_set(f, FAULT_FULL, "not enough memory for a proof bundle of %zu entries",
-					 entries);
-		goto out;
-	}
 	if (head_parse(&members.head, span_from(&m->members->checkpoint), f) ||
 	    prove_vouches(b, &members, f))
 		goto out;
@@ -443,8 +438,7 @@ static int open_members(struct opened_bundle *b, const uint8_t authority_key[KEY
 						 "not valid");
 	b->registry = b->folded = registry_create(b->message->network, authority_key);
 	if (!b->folded)
-		return fault_set(f, FAULT_FULL, "not enough memory for the members of a proof "
-						"bundle");
+		return fault_words(f, FAULT_INPUT, registry_refusal);
 	if (fold_members(b->folded, b->message->members, trusts_node, f))
 		return -1;
 	if (registry_count(b->registry) == 0)

@@ -147,8 +147,6 @@ int bundle_forks(struct opened_bundle *b, struct fault *f)
 		return fault_set(f, FAULT_INPUT, "the proof bundle is damaged: it has %zu forked "
 						 "logs, and the limit is %d", m->n_fork, LOGS_MAX);
 	b->fork = m->n_fork > 0 ? calloc(m->n_fork, sizeof *b->fork) : NULL;
-	if (m->n_fork > 0 && !b->fork)
-		return fault_set(f, FAULT_FULL, "not enough memory for %zu forks", m->n_fork);
 	for (size_t i = 0; i < m->n_fork; i++) {
 		if (prove_fork(b, m->fork[i], &b->fork[i], f))
 			return -1;

@@ -11,7 +11,7 @@ static Trac__Statement *statement_at(const struct opened_bundle *b, size_t i)
 	const ProtobufCBinaryData *bytes = &b->message->members->entry[i]->bytes;
 	struct fault ignored;
 
-	/* it was applied, so only a lack of memory can make this fail */
+	/* it was applied, so this cannot fail */
 	return unpack(&trac__statement__descriptor, (struct span){ bytes->data, bytes->len },
 		      UNPACK_STRICT, &ignored);
 }

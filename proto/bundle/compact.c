@@ -316,10 +316,11 @@ int compact_expand(struct expanded_bundle *out, const struct compact_answer *ans
 		.arena = arena_create(65536, 2 * (size_t)BUNDLE_WIDE_BYTES_MAX),
 	};
 	reader_init(&x.reader, answer->bytes.data, answer->bytes.size);
-	if (out->arena && expand_logs(&x, answer->bundle))
+	if (expand_logs(&x, answer->bundle))
 		return 0;
 	if (x.error == FAULT_FULL)
-		return fault_set(f, FAULT_FULL, "not enough memory for the answer of a hub");
+		return fault_set(f, FAULT_LIMIT, "%s is larger than the limit of %zu bytes",
+				 FAULT_WORDS("the answer"), 2 * (size_t)BUNDLE_WIDE_BYTES_MAX);
 	if (x.error == FAULT_ABSENT)
 		return fault_set(f, FAULT_ABSENT,
 				 "the hub's answer refers to entries that this node does not have");

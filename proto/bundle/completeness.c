@@ -55,8 +55,8 @@ static const struct proved_entry *find_entry(const struct opened_bundle *b,
 	return is_there && entry[*at].tree_size > 0 ? &entry[*at] : NULL;
 }
 
-/* Records the listed entries that the bundle lacks or has in another form. false: no memory. */
-static bool compare_entries(struct completeness *c, const struct opened_bundle *b,
+/* Records the listed entries that the bundle lacks or has in another form. */
+static void compare_entries(struct completeness *c, const struct opened_bundle *b,
 			    const struct attested_log *listed)
 {
 	const struct proved_log *l = find_log(b, listed->origin);
@@ -71,15 +71,13 @@ static bool compare_entries(struct completeness *c, const struct opened_bundle *
 			frontier_append(&tree, &hash, NULL, NULL);
 			continue;
 		}
-		if (!ARRAY_MORE(c->missing, c->missing_count, c->missing_room))
-			return false;
+		ARRAY_MORE(c->missing, c->missing_count, c->missing_room);
 		struct missing_entry *m = &c->missing[c->missing_count++];
 		snprintf(m->log, sizeof m->log, "%s", strchr(listed->origin, '/') + 1);
 		m->index = listed->entries.index[i];
 	}
 	frontier_root(&tree, &hash);
 	c->differs |= c->missing_count == before && !hash_equal(&hash, &listed->root);
-	return true;
 }
 
 /* Counts the devices of the claim that the hub was asked about. */
@@ -175,10 +173,10 @@ static void sort_missing(struct completeness *c)
 	c->missing_count = kept;
 }
 
-int completeness_check(struct completeness *out, const struct opened_bundle *b, struct span all,
-		       const struct claim *claim, struct fault *f)
+void completeness_check(struct completeness *out, const struct opened_bundle *b, struct span all,
+			const struct claim *claim)
 {
-	bool has_memory = true, is_parsed = true;
+	bool is_parsed = true;
 	*out = (struct completeness){ .device_count = claim->device_count };
 	for (unsigned n = 0; n < ATTESTATIONS_MAX && all.size > 0 && is_parsed; n++) {
 		struct attestation a;
@@ -186,8 +184,8 @@ int completeness_check(struct completeness *out, const struct opened_bundle *b, 
 		const struct member *signer = is_parsed ? find_signer(&a, b->registry) : NULL;
 		const struct member *hub = signer && may_attest(signer, claim) ? signer : NULL;
 		out->is_damaged |= !signer;
-		for (unsigned i = 0; hub && has_memory && i < a.log_count; i++)
-			has_memory = compare_entries(out, b, &a.log[i]);
+		for (unsigned i = 0; hub && i < a.log_count; i++)
+			compare_entries(out, b, &a.log[i]);
 		const enum attestation_flaw flaw = hub ? count_hub(out, hub, &a, b, claim)
 						       : FLAW_INVALID;
 		out->flaw = out->flaw ? out->flaw : flaw;
@@ -202,21 +200,18 @@ int completeness_check(struct completeness *out, const struct opened_bundle *b, 
 		const int64_t days = (claim->made_ms - out->time_ms) / DAY_MS;
 		out->days_old = days < INT_MAX ? (unsigned)days : INT_MAX;
 	}
-	return has_memory ? 0 : fault_set(f, FAULT_FULL, "not enough memory");
 }
 
-int completeness_read(struct completeness *out, const struct opened_bundle *b,
-		      const struct claim *claim, struct fault *f)
+void completeness_read(struct completeness *out, const struct opened_bundle *b,
+		       const struct claim *claim)
 {
 	struct buffer all;
-	int rc = 0;
 	buffer_init(&all, ATTESTATIONS_BYTES_MAX);
 	if (attestations_extract(b->message, &all))
-		rc = completeness_check(out, b, (struct span){ all.data, all.used }, claim, f);
+		completeness_check(out, b, (struct span){ all.data, all.used }, claim);
 	else
 		*out = (struct completeness){ .flaw = FLAW_INVALID, .is_damaged = true };
 	buffer_clear(&all);
-	return rc;
 }
 
 void completeness_clear(struct completeness *c)

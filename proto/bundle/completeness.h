@@ -48,12 +48,12 @@ struct completeness {
 /* How many entries of this log a hub must hold to attest the bundle. */
 uint64_t completeness_size_needed(const struct opened_bundle *b, const struct proved_log *l);
 
-/* all: attestations, one after another. -1: no memory. Call completeness_clear() in either case. */
-int completeness_check(struct completeness *out, const struct opened_bundle *b, struct span all,
-		       const struct claim *claim, struct fault *f);
+/* all: attestations, one after another. Call completeness_clear(). */
+void completeness_check(struct completeness *out, const struct opened_bundle *b, struct span all,
+			const struct claim *claim);
 /* The same with the attestations that the bundle carries. */
-int completeness_read(struct completeness *out, const struct opened_bundle *b,
-		      const struct claim *claim, struct fault *f);
+void completeness_read(struct completeness *out, const struct opened_bundle *b,
+		       const struct claim *claim);
 void completeness_clear(struct completeness *c);
 
 static inline bool completeness_is_refuted(const struct completeness *c)

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "proto/base/character.h"
 #include "proto/base/hashtable.h"
 #include "proto/calendar/commune.h"
 #include "proto/counting/internal.h"
@@ -18,14 +19,6 @@ static uint32_t text_hash(const char *text)
 	for (; *text; text++)
 		h = (h ^ (uint8_t)*text) * 16777619u;
 	return h;
-}
-
-/* Largest length up to `most` at which text can be cut without splitting a character. */
-static size_t text_cut(const char *text, size_t most)
-{
-	while (most > 0 && ((uint8_t)text[most] & 0xc0) == 0x80)
-		most--;
-	return most;
 }
 
 void counting_party(char out[PARTY_MAX + 1], const char *what, const char *who)
@@ -49,7 +42,7 @@ void counting_party(char out[PARTY_MAX + 1], const char *what, const char *who)
 		return;
 	}
 	uint32_t h = text_hash(text);
-	size = text_cut(text, PARTY_MAX - 9);
+	size = character_boundary(text, PARTY_MAX - 9);
 	memcpy(out, text, size);
 	out[size++] = '~';
 	for (int i = 28; i >= 0; i -= 4)

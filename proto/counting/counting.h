@@ -11,8 +11,8 @@
 #ifndef TRAC_PROTO_COUNTING_H
 #define TRAC_PROTO_COUNTING_H
 
-#include "proto/device/device.h"
 #include "proto/counting/totals_plan.h"
+#include "proto/device/device.h"
 
 /* The version of the counting rules. Raise it when the same events give other measures; each node
  * then counts all devices again. */

@@ -312,7 +312,7 @@ struct watch {
 };
 
 /* Lists the watchlist entries of these histories in the order of their events. Returns their
- * number, or -1 for lack of memory. The caller frees *out with free(). */
+ * number. The caller frees *out with free(). */
 int lives_watch(const struct lives *l, const struct parts *p, struct watch **out);
 /* Returns "limbo", "alarm", "disk", "dispute" or "large", or NULL for an unknown kind. */
 const char *watch_name(enum watch_kind kind);

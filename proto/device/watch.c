@@ -91,8 +91,8 @@ int lives_watch(const struct lives *l, const struct parts *p, struct watch **out
 	add_devices(&list, l);
 	add_disks(&list, p);
 	*out = calloc((size_t)list.count + 1, sizeof **out);
-	if (!*out || list.count == 0)
-		return *out ? 0 : -1;
+	if (list.count == 0)
+		return 0;
 	list = (struct watchlist){ .entry = *out };
 	add_devices(&list, l);
 	add_disks(&list, p);

@@ -49,17 +49,15 @@ unsigned announcements_count(const struct donation *p, const struct life *l, uns
 	return count;
 }
 
-static int add_announcements(struct announcements *all, const struct donation *p,
-			     const struct life *l, const struct life_line *line, unsigned count)
+static void add_announcements(struct announcements *all, const struct donation *p,
+			      const struct life *l, const struct life_line *line, unsigned count)
 {
 	for (const struct life_line *end = line + count; line < end; line++) {
 		if (!is_of_choice(p, l, line))
 			continue;
-		if (!ARRAY_MORE(all->at, all->count, all->room))
-			return -1;
+		ARRAY_MORE(all->at, all->count, all->room);
 		all->at[all->count++] = (struct announcement){ .line = line, .listed = l != NULL };
 	}
-	return 0;
 }
 
 static int compare_announcements(const void *left, const void *right)
@@ -72,14 +70,14 @@ static int compare_announcements(const void *left, const void *right)
 }
 
 /* Lists each announcement once, the oldest first. Free out->at also after a failure. */
-static int find_announcements(const struct donation *p, struct announcements *out)
+static void find_announcements(const struct donation *p, struct announcements *out)
 {
 	const struct lives *lives = p->lives;
 	unsigned kept = 0;
 	*out = (struct announcements){ 0 };
-	int rc = add_announcements(out, p, NULL, lives->other, lives->other_count);
-	for (const struct life *l = lives->life; rc == 0 && l < lives->life + lives->count; l++)
-		rc = add_announcements(out, p, l, l->line, l->line_count);
+	add_announcements(out, p, NULL, lives->other, lives->other_count);
+	for (const struct life *l = lives->life; l < lives->life + lives->count; l++)
+		add_announcements(out, p, l, l->line, l->line_count);
 	if (out->count)
 		qsort(out->at, out->count, sizeof *out->at, compare_announcements);
 	/* An announcement is in the history of each device that it lists. */
@@ -90,7 +88,6 @@ static int find_announcements(const struct donation *p, struct announcements *ou
 			out->at[kept++] = out->at[i];
 	}
 	out->count = kept;
-	return rc;
 }
 
 /* --- Devices that were announced only by their number --- */
@@ -111,10 +108,10 @@ static void fill(struct donation *p, struct announcement *a, unsigned years_late
 	}
 }
 
-int announcements_fill(struct donation *p)
+void announcements_fill(struct donation *p)
 {
 	struct announcements all;
-	const int rc = find_announcements(p, &all);
+	find_announcements(p, &all);
 	for (unsigned i = 0; i < p->count; i++)
 		p->device[i].is_expected = p->device[i].announcement != NULL;
 	for (struct announcement *a = all.at; a < all.at + all.count; a++) {
@@ -132,7 +129,6 @@ int announcements_fill(struct donation *p)
 	}
 	p->list = all.at;
 	p->list_count = all.count;
-	return rc;
 }
 
 /* --- The reconciliation of a lot --- */
@@ -196,11 +192,9 @@ static int compare_rows(const void *left, const void *right)
 	return by_name ? by_name : (a->life > b->life) - (a->life < b->life);
 }
 
-static int add_rows(const struct donation *p, struct lot *out)
+static void add_rows(const struct donation *p, struct lot *out)
 {
 	out->row = calloc((size_t)p->count + p->absent + 1, sizeof *out->row);
-	if (!out->row)
-		return -1;
 	for (unsigned i = 0; i < p->count + p->absent; i++) {
 		const struct donor_device *d = &p->device[i];
 		/* Nobody misses an unannounced device that is still being collected. */
@@ -210,25 +204,23 @@ static int add_rows(const struct donation *p, struct lot *out)
 		out->number[out->row[out->count++].match]++;
 	}
 	qsort(out->row, out->count, sizeof *out->row, compare_rows);
-	return 0;
 }
 
-int lot_reconcile(const struct lives *lives, const struct parts *parts,
-		  const struct lot_choice *choice, struct lot *out)
+void lot_reconcile(const struct lives *lives, const struct parts *parts,
+		   const struct lot_choice *choice, struct lot *out)
 {
 	const struct donor_choice wanted = { .donor = choice->donor,
 					     .lot = choice->lot,
 					     .workshop = choice->workshop };
 	struct donation p;
 	*out = (struct lot){ 0 };
-	const bool has_failed = donor_collect(lives, parts, &wanted, &p) < 0
-				|| add_rows(&p, out) < 0;
+	donor_collect(lives, parts, &wanted, &p);
+	add_rows(&p, out);
 	for (unsigned i = 0; i < p.list_count; i++)
 		count_unlisted(p.list[i].line->input->event, out);
 	out->promised = p.total.announced;
 	out->clash = p.clash;
 	donor_clear(&p);
-	return has_failed ? -1 : 0;
 }
 
 void lot_clear(struct lot *l)

@@ -227,10 +227,9 @@ struct donation {
 	struct donor_summary total;
 };
 
-/* Selects and evaluates the devices of a choice. Returns -1 for lack of memory. Call donor_clear()
- * also after a failure. */
-int donor_collect(const struct lives *lives, const struct parts *parts,
-		  const struct donor_choice *choice, struct donation *out);
+/* Selects and evaluates the devices of a choice. Free the result with donor_clear(). */
+void donor_collect(const struct lives *lives, const struct parts *parts,
+		   const struct donor_choice *choice, struct donation *out);
 void donor_clear(struct donation *p);
 /* Sets is_marked[i] for each index i of a history that the result uses. */
 void donor_mark_lives(const struct donation *p, bool *is_marked);
@@ -345,10 +344,9 @@ struct lot_choice {
 	const char *lot, *donor, *workshop;
 };
 
-/* Makes one row for each device of the choice. Returns -1 for lack of memory. Call lot_clear() also
- * after a failure. */
-int lot_reconcile(const struct lives *lives, const struct parts *parts,
-		  const struct lot_choice *choice, struct lot *out);
+/* Makes one row for each device of the choice. Free the result with lot_clear(). */
+void lot_reconcile(const struct lives *lives, const struct parts *parts,
+		   const struct lot_choice *choice, struct lot *out);
 void lot_clear(struct lot *l);
 
 /* --- Devices that no longer count as erased (reassess.c) --- */

@@ -7,7 +7,7 @@
 
 /* --- Lots that have the same name (lot_scope.c) --- */
 
-/* The histories must outlive the result. Returns NULL for lack of memory. */
+/* The histories must outlive the result. */
 struct lot_scope *lot_scope_create(const struct donor_choice *choice, const struct lives *lives);
 void lot_scope_destroy(struct lot_scope *s);
 /* For the choice of a lot: returns true if the event names that lot, and not only its name. `l` is
@@ -39,8 +39,8 @@ bool choice_has_year(const struct donor_choice *c);
 unsigned announcements_count(const struct donation *p, const struct life *l, unsigned cycle,
 			     const struct life_line **first);
 /* Assigns unlisted devices to the announcements that state only a number. Sets is_expected of each
- * device, and unlisted. Returns -1 for lack of memory. */
-int announcements_fill(struct donation *p);
+ * device, and unlisted. */
+void announcements_fill(struct donation *p);
 
 /* --- Receipts (receipt.c) --- */
 
@@ -58,8 +58,8 @@ const struct life_line *receipt_resolve(const struct donation *p, const Protobuf
 /* --- Serial numbers (serial.c) --- */
 
 /* Merges each announced device that is missing into the device that arrived under a similar serial
- * number or the same inventory number. Then names all devices. Returns -1 for lack of memory. */
-int serials_resolve(struct donation *p);
+ * number or the same inventory number. Then names all devices. */
+void serials_resolve(struct donation *p);
 /* Records that the device was announced with the serial number of another history. */
 void serials_note_mismatch(struct donor_device *d, const struct life *listed);
 

@@ -79,35 +79,34 @@ static unsigned find_name(const struct lot_scope *s, const char *lot)
 	return *name && i != HASHTABLE_END ? i : s->name_count;
 }
 
-static int add_name(struct lot_scope *s, const char *lot)
+static void add_name(struct lot_scope *s, const char *lot)
 {
 	if (!lot || find_name(s, lot) < s->name_count)
-		return 0;
-	if (!ARRAY_MORE(s->name, s->name_count, s->name_room))
-		return -1;
+		return;
+	ARRAY_MORE(s->name, s->name_count, s->name_room);
 	ident_scope(lot, s->name[s->name_count]);
-	return hashtable_add(&s->name_hashes, hash_text(s->name[s->name_count++]));
+	hashtable_add(&s->name_hashes, hash_text(s->name[s->name_count++]));
 }
 
-static int add_announced_names(struct lot_scope *s, const struct life_line *line, unsigned count)
+static void add_announced_names(struct lot_scope *s, const struct life_line *line, unsigned count)
 {
 	for (const struct life_line *end = line + count; line < end; line++) {
 		const Trac__Event *e = line->input->event;
 		if (e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED && line_counts(line)
-		    && is_same_donor(event_donor(e), s->choice.donor) && add_name(s, e->lot) < 0)
-			return -1;
+		    && is_same_donor(event_donor(e), s->choice.donor))
+			add_name(s, e->lot);
 	}
-	return 0;
 }
 
-static int add_names(struct lot_scope *s, const struct lives *lives)
+static void add_names(struct lot_scope *s, const struct lives *lives)
 {
-	if (s->choice.lot)
-		return add_name(s, s->choice.lot);
-	int rc = add_announced_names(s, lives->other, lives->other_count);
-	for (unsigned i = 0; rc == 0 && i < lives->count; i++)
-		rc = add_announced_names(s, lives->life[i].line, lives->life[i].line_count);
-	return rc;
+	if (s->choice.lot) {
+		add_name(s, s->choice.lot);
+		return;
+	}
+	add_announced_names(s, lives->other, lives->other_count);
+	for (unsigned i = 0; i < lives->count; i++)
+		add_announced_names(s, lives->life[i].line, lives->life[i].line_count);
 }
 
 static struct lot_user *find_user(const struct lot_scope *s, unsigned name, const char *member)
@@ -138,14 +137,12 @@ static const char *find_donor(const struct life *l, const struct life_line *line
 	return life_origin(l, line->cycle).donor;
 }
 
-/* Returns NULL for lack of memory. */
 static struct lot_user *add_use(struct lot_scope *s, unsigned name, const char *member,
 				const char *donor)
 {
 	struct lot_user *u = find_user(s, name, member);
-	if (!u && !ARRAY_MORE(s->user, s->user_count, s->user_room))
-		return NULL;
 	if (!u) {
+		ARRAY_MORE(s->user, s->user_count, s->user_room);
 		u = &s->user[s->user_count];
 		*u = (struct lot_user){ .name = name, .member = member, .group = s->user_count++ };
 	}
@@ -165,8 +162,8 @@ static void merge_groups(struct lot_scope *s, unsigned kept, unsigned dropped)
 }
 
 /* `l` is the history that has these lines, or NULL. */
-static int add_uses(struct lot_scope *s, const struct life *l, const struct life_line *line,
-		    unsigned count)
+static void add_uses(struct lot_scope *s, const struct life *l, const struct life_line *line,
+		     unsigned count)
 {
 	const char *workshop = s->choice.workshop;
 	const struct life_line *previous = NULL;
@@ -176,8 +173,6 @@ static int add_uses(struct lot_scope *s, const struct life *l, const struct life
 		if (name == s->name_count || !line_counts(line))
 			continue;
 		struct lot_user *u = add_use(s, name, name_user(line), find_donor(l, line));
-		if (!u)
-			return -1;
 		u->is_own |= workshop && strcmp(line->input->author, workshop) == 0;
 		if (!l || !s->choice.lot)
 			continue;
@@ -187,7 +182,6 @@ static int add_uses(struct lot_scope *s, const struct life *l, const struct life
 		previous = line;
 		previous_group = u->group;
 	}
-	return 0;
 }
 
 /* --- The chosen lot --- */
@@ -244,18 +238,11 @@ static void choose_lot(struct lot_scope *s)
 struct lot_scope *lot_scope_create(const struct donor_choice *choice, const struct lives *lives)
 {
 	struct lot_scope *s = calloc(1, sizeof *s);
-	if (!s)
-		return NULL;
 	s->choice = *choice;
-	int rc = add_names(s, lives);
-	if (rc == 0)
-		rc = add_uses(s, NULL, lives->other, lives->other_count);
-	for (const struct life *l = lives->life; rc == 0 && l < lives->life + lives->count; l++)
-		rc = add_uses(s, l, l->line, l->line_count);
-	if (rc < 0) {
-		lot_scope_destroy(s);
-		return NULL;
-	}
+	add_names(s, lives);
+	add_uses(s, NULL, lives->other, lives->other_count);
+	for (const struct life *l = lives->life; l < lives->life + lives->count; l++)
+		add_uses(s, l, l->line, l->line_count);
 	if (choice->lot && !choice->uses_old_rules)
 		choose_lot(s);
 	return s;

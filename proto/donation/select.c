@@ -225,12 +225,10 @@ static bool is_chosen(const struct donation *p, const struct donor_device *d)
 
 /* --- The devices --- */
 
-static int add_device(struct donation *p, const struct donor_device *d)
+static void add_device(struct donation *p, const struct donor_device *d)
 {
-	if (!ARRAY_MORE(p->device, p->count, p->room))
-		return -1;
+	ARRAY_MORE(p->device, p->count, p->room);
 	p->device[p->count++] = *d;
-	return 0;
 }
 
 static struct donor_device describe_cycle(const struct donation *p, unsigned life, unsigned cycle)
@@ -241,15 +239,15 @@ static struct donor_device describe_cycle(const struct donation *p, unsigned lif
 	return d;
 }
 
-static int add_cycles(struct donation *p, unsigned life)
+static void add_cycles(struct donation *p, unsigned life)
 {
 	const struct life *l = &p->lives->life[life];
 	bool has_last = false;
 	for (unsigned cycle = 0; cycle < l->cycle_count; cycle++) {
 		const struct donor_device d = describe_cycle(p, life, cycle);
 		has_last = is_chosen(p, &d);
-		if (has_last && add_device(p, &d) < 0)
-			return -1;
+		if (has_last)
+			add_device(p, &d);
 		p->reassigned += !has_last && d.announcement
 				 && (!choice_has_year(&p->choice)
 				     || line_donation_year(d.announcement) == p->choice.year);
@@ -260,36 +258,33 @@ static int add_cycles(struct donation *p, unsigned life)
 	struct donor_device *d = has_last ? &p->device[p->count - 1] : &next;
 	d->listings += announcements_count(p, l, l->cycle_count, &d->announcement);
 	next.state = STATE_ANNOUNCED;
-	return next.announcement && !p->choice.uses_old_rules ? add_device(p, &next) : 0;
+	if (next.announcement && !p->choice.uses_old_rules)
+		add_device(p, &next);
 }
 
-static int add_listed(struct donation *p)
+static void add_listed(struct donation *p)
 {
 	bool *is_listed = calloc(p->lives->count + 1, sizeof *is_listed);
-	int rc = 0;
-	if (!is_listed)
-		return -1;
 	mark_listed(p, is_listed);
-	for (unsigned i = 0; rc == 0 && i < p->lives->count; i++) {
+	for (unsigned i = 0; i < p->lives->count; i++) {
 		const struct life *l = &p->lives->life[i];
 		if (!is_listed[i] || !l->cycle_count)
 			continue;
 		const unsigned cycle = find_listed_cycle(l, p->choice.issuer);
 		const struct donor_device d = describe_cycle(p, i, cycle);
-		rc = add_device(p, &d);
+		add_device(p, &d);
 	}
 	free(is_listed);
-	return rc;
 }
 
-static int add_devices(struct donation *p)
+static void add_devices(struct donation *p)
 {
-	int rc = 0;
-	if (p->choice.device_count)
-		return add_listed(p);
-	for (unsigned i = 0; rc == 0 && i < p->lives->count; i++)
-		rc = add_cycles(p, i);
-	return rc;
+	if (p->choice.device_count) {
+		add_listed(p);
+		return;
+	}
+	for (unsigned i = 0; i < p->lives->count; i++)
+		add_cycles(p, i);
 }
 
 static bool is_missing(const struct donor_device *d)
@@ -369,12 +364,12 @@ static const struct part_life *find_received_disk(const struct parts *parts,
 	return parts_find(parts, m->serial ? m->serial : m->wwn);
 }
 
-static int add_disk(struct donation *p, const struct part_life *part, const struct life_line *line)
+static void add_disk(struct donation *p, const struct part_life *part, const struct life_line *line)
 {
 	struct donor_loose disk = { .part = part, .arrival = line, .data = DATA_TO_ERASE };
 	disk.is_in_year = !choice_has_year(&p->choice) || line_year(line) == p->choice.year;
 	if (!disk.is_in_year && !p->choice.keeps_other_years)
-		return 0;
+		return;
 	for (unsigned i = 0; i < p->parts->disk_count; i++) {
 		const struct passage_disk *d = &p->parts->disk[i];
 		if (d->seen != line->input)
@@ -387,10 +382,8 @@ static int add_disk(struct donation *p, const struct part_life *part, const stru
 		disk.trouble = disk.data == DATA_FAILED ? TROUBLE_FAILED : TROUBLE_DOUBT;
 	else if (!disk.clean)
 		disk.trouble = TROUBLE_WAITING;
-	if (!ARRAY_MORE(p->loose, p->loose_count, p->loose_room))
-		return -1;
+	ARRAY_MORE(p->loose, p->loose_count, p->loose_room);
 	p->loose[p->loose_count++] = disk;
-	return 0;
 }
 
 static bool is_disk_chosen(const struct donation *p, const struct life_line *line)
@@ -399,43 +392,39 @@ static bool is_disk_chosen(const struct donation *p, const struct life_line *lin
 			     : choice_is_named(&p->choice, line);
 }
 
-static int add_disks(struct donation *p)
+static void add_disks(struct donation *p)
 {
 	bool *is_listed = calloc(p->parts->count + 1, sizeof *is_listed);
-	int rc = 0;
-	if (!is_listed)
-		return -1;
 	for (unsigned i = 0; i < p->choice.device_count; i++) {
 		const struct part_life *part = parts_find(p->parts, p->choice.device[i]);
 		if (part)
 			is_listed[part - p->parts->part] = true;
 	}
-	for (unsigned i = 0; rc == 0 && i < p->lives->other_count; i++) {
+	for (unsigned i = 0; i < p->lives->other_count; i++) {
 		const struct life_line *line = &p->lives->other[i];
 		const struct part_life *part = find_received_disk(p->parts, line);
 		if (!part)
 			continue;
 		if (p->choice.device_count ? is_listed[part - p->parts->part]
 					   : is_disk_chosen(p, line))
-			rc = add_disk(p, part, line);
+			add_disk(p, part, line);
 	}
 	free(is_listed);
-	return rc;
 }
 
 /* --- A receipt --- */
 
-static int add_cited(struct donation *p, const ProtobufCBinaryData *cited, unsigned number)
+static void add_cited(struct donation *p, const ProtobufCBinaryData *cited, unsigned number)
 {
 	unsigned life, first_life;
 	const struct life_line *line = receipt_resolve(p, cited, &life, &first_life);
 	const struct part_life *part = line ? find_received_disk(p->parts, line) : NULL;
-	if (part && add_disk(p, part, line) < 0)
-		return -1;
-	if (part)
+	if (part) {
+		add_disk(p, part, line);
 		p->loose[p->loose_count - 1].receipt_line = number;
+	}
 	if (part || !line || life == p->lives->count || !p->lives->life[life].cycle_count)
-		return 0;
+		return;
 	const struct life *l = &p->lives->life[life];
 	const unsigned cycle = life_line_cycle(l, (unsigned)(line - l->line));
 	struct donor_device d = { .life = life,
@@ -446,7 +435,7 @@ static int add_cited(struct donation *p, const ProtobufCBinaryData *cited, unsig
 	const char *donor = event_donor(line->input->event), *actual = life_origin(l, cycle).donor;
 	const bool is_foreign = donor && actual && !donors_agree(donor, actual);
 	if (is_foreign && line->input->event->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
-		return 0;
+		return;
 	if (cycle < l->cycle_count && !is_foreign)
 		d = describe_cycle(p, life, cycle);
 	d.receipt_line = number;
@@ -459,55 +448,52 @@ static int add_cited(struct donation *p, const ProtobufCBinaryData *cited, unsig
 	for (unsigned i = 0; i < p->count; i++) {
 		if (p->device[i].life == life && p->device[i].cycle == d.cycle
 		    && p->device[i].state == d.state)
-			return 0;
+			return;
 	}
-	return add_device(p, &d);
+	add_device(p, &d);
 }
 
-static int add_receipt(struct donation *p)
+static void add_receipt(struct donation *p)
 {
 	p->receipt = receipt_find_event(p->lives, p->choice.receipt);
 	if (!p->receipt || !line_stands(p->receipt))
-		return 0;
+		return;
 	const Trac__ReceiptIssued *r = p->receipt->input->event->receipt_issued;
 	p->shortfall = receipt_read_shortfall(r);
 	const unsigned lines = (unsigned)r->n_receipt_line - (p->shortfall > 0);
-	for (unsigned i = 0; i < lines; i++) {
-		if (add_cited(p, &r->receipt_line[i], i + 1) < 0)
-			return -1;
-	}
-	if (serials_resolve(p) < 0)
-		return -1;
+	for (unsigned i = 0; i < lines; i++)
+		add_cited(p, &r->receipt_line[i], i + 1);
+	serials_resolve(p);
 	for (unsigned i = 0; i < p->count; i++)
 		p->device[i].is_expected = p->device[i].announcement != NULL;
 	p->withdrawn = lines - p->count - p->loose_count;
-	return 0;
 }
 
 /* --- The result --- */
 
-static int add_chosen(struct donation *p)
+static void add_chosen(struct donation *p)
 {
-	if (p->choice.receipt)
-		return add_receipt(p);
-	if (add_devices(p) < 0 || serials_resolve(p) < 0 || announcements_fill(p) < 0)
-		return -1;
-	return add_disks(p);
+	if (p->choice.receipt) {
+		add_receipt(p);
+		return;
+	}
+	add_devices(p);
+	serials_resolve(p);
+	announcements_fill(p);
+	add_disks(p);
 }
 
-int donor_collect(const struct lives *lives, const struct parts *parts,
-		  const struct donor_choice *choice, struct donation *out)
+void donor_collect(const struct lives *lives, const struct parts *parts,
+		   const struct donor_choice *choice, struct donation *out)
 {
 	*out = (struct donation){ .lives = lives, .parts = parts, .choice = *choice };
 	snprintf(out->donor, sizeof out->donor, "%s", choice->donor ? choice->donor : "");
 	out->lots = lot_scope_create(choice, lives);
 	out->choice.workshop = NULL;
-	if (!out->lots || add_chosen(out) < 0)
-		return -1;
+	add_chosen(out);
 	keep_year(out);
 	compare_donors(out);
 	totals_compute(out);
-	return 0;
 }
 
 void donor_clear(struct donation *p)

@@ -263,15 +263,13 @@ static void name_device(const struct life *l, struct donor_device *d)
 		d->name = l->ident_count ? l->ident[0].value : "";
 }
 
-int serials_resolve(struct donation *p)
+void serials_resolve(struct donation *p)
 {
 	size_t identifiers = 0;
 	unsigned kept = 0;
 	for (unsigned i = 0; i < p->count; i++)
 		identifiers += p->lives->life[p->device[i].life].ident_count;
 	struct candidate *candidates = calloc(identifiers + 1, sizeof *candidates);
-	if (!candidates)
-		return -1;
 	for (enum clue clue = 0; clue < CLUES; clue++)
 		merge_by_clue(p, clue, candidates);
 	free(candidates);
@@ -282,5 +280,4 @@ int serials_resolve(struct donation *p)
 		p->device[kept++] = *d;
 	}
 	p->count = kept;
-	return 0;
 }

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/character.h"
 #include "proto/base/limits.h"
 #include "proto/event/event.h"
 #include "proto/event/reflect.h"
@@ -20,8 +21,7 @@ struct quote quote_text(const char *text)
 		memcpy(q.text, text, size);
 		return q;
 	}
-	while (max > 0 && ((unsigned char)text[max] & 0xc0) == 0x80)
-		max--;
+	max = character_boundary(text, max);
 	memcpy(q.text, text, max);
 	memcpy(q.text + max, "...", sizeof "...");
 	return q;

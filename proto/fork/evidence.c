@@ -158,7 +158,7 @@ int evidence_write(const struct fork_evidence *e, struct buffer *out, struct fau
 		write_bytes(out, branch[i]->note.data, branch[i]->note.size);
 	}
 	write_common(e, out);
-	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory for fork evidence") : 0;
+	return buffer_check(out, FAULT_WORDS("the signed text"), f);
 }
 
 /* --- reading --- */

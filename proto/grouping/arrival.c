@@ -44,12 +44,10 @@ static int compare_arrivals(const void *left, const void *right)
 	return strcmp(a->lot, b->lot);
 }
 
-static int lots_fill(struct lots *l, const struct grouping *g)
+static void lots_fill(struct lots *l, const struct grouping *g)
 {
 	l->name = calloc((size_t)g->entry_count + 1, sizeof *l->name);
 	l->arrival = calloc(g->join_count + 1, sizeof *l->arrival);
-	if (!l->name || !l->arrival)
-		return -1;
 	for (uint32_t e = 0; e < g->entry_count; e++) {
 		if (g->entry[e].event->lot)
 			ident_scope(g->entry[e].event->lot, l->name[e]);
@@ -63,7 +61,6 @@ static int lots_fill(struct lots *l, const struct grouping *g)
 		l->arrival[l->count++] = (struct arrival){ n->token, j->node, l->name[j->entry] };
 	}
 	qsort(l->arrival, l->count, sizeof *l->arrival, compare_arrivals);
-	return 0;
 }
 
 /* Keeps one arrival for each serial and lot. Its node is NO_NODE if several devices have arrived
@@ -89,14 +86,12 @@ static void lots_reduce(struct lots *l, const struct grouping *g)
 	l->count = kept;
 }
 
-int arrivals_find(struct grouping *g)
+void arrivals_find(struct grouping *g)
 {
 	struct lots l = { .count = 0 };
-	int rc = -1;
 	if (!has_announced(g))
-		return 0;
-	if (lots_fill(&l, g) < 0)
-		goto out;
+		return;
+	lots_fill(&l, g);
 	lots_reduce(&l, g);
 	for (size_t i = 0; i < g->join_count; i++) {
 		struct join *j = &g->join[i];
@@ -107,9 +102,6 @@ int arrivals_find(struct grouping *g)
 						  sizeof *l.arrival, compare_arrivals);
 		j->met = a ? a->node : NO_NODE;
 	}
-	rc = 0;
-out:
 	free(l.name);
 	free(l.arrival);
-	return rc;
 }

@@ -6,9 +6,6 @@
 #include "proto/base/array.h"
 #include "proto/grouping/internal.h"
 
-/* Limits the text, so that uint32_t offsets are enough. */
-#define KEYS_BYTES_MAX (1u << 30)
-
 /* Kinds are stored as letters, so that keys contain no NUL and no tab except their own. */
 #define KIND_LETTER 'A'
 
@@ -21,32 +18,19 @@ static int add_join(void *ctx, const struct ident *id, enum mention how)
 {
 	const struct collecting *c = ctx;
 	struct grouping *g = c->g;
-	if (!ARRAY_MORE(g->join, g->join_count, g->join_room))
-		return -1;
+	ARRAY_MORE(g->join, g->join_count, g->join_room);
 	struct join *j = &g->join[g->join_count++];
-	*j = (struct join){
-		.text = (uint32_t)g->text.used, .entry = c->entry, .how = how, .met = NO_NODE
-	};
+	*j = (struct join){ .text = g->text.used, .entry = c->entry, .how = how, .met = NO_NODE };
 	write_u8(&g->text, (uint8_t)(KIND_LETTER + id->kind));
 	write_bytes(&g->text, id->value, strlen(id->value));
 	write_u8(&g->text, '\t');
 	write_bytes(&g->text, id->scope, strlen(id->scope) + 1);
-	return g->text.failed ? -1 : 0;
-}
-
-static int collect_entry(struct grouping *g, uint32_t entry)
-{
-	const struct group_entry *e = &g->entry[entry];
-	struct collecting c = { g, entry };
-	/* A correction belongs to the devices of its target. */
-	if (e->target != NO_ENTRY)
-		return 0;
-	return event_mentions(e->event, e->author, add_join, &c);
+	return 0;
 }
 
 /* --- nodes --- */
 
-static const char *key_at(const struct grouping *g, uint32_t text)
+static const char *key_at(const struct grouping *g, size_t text)
 {
 	return (const char *)g->text.data + text;
 }
@@ -104,7 +88,7 @@ static enum strength key_strength(Trac__IdentifierKind kind, bool scoped)
 	return id.strength;
 }
 
-static void node_init(const struct grouping *g, struct node *n, uint32_t text)
+static void node_init(const struct grouping *g, struct node *n, size_t text)
 {
 	const char *key = key_at(g, text);
 	Trac__IdentifierKind kind = (Trac__IdentifierKind)(key[0] - KIND_LETTER);
@@ -115,14 +99,10 @@ static void node_init(const struct grouping *g, struct node *n, uint32_t text)
 	n->maker_serial = kind == TRAC__IDENTIFIER_KIND__SERIAL && scoped;
 }
 
-static int make_nodes(struct grouping *g)
+static void make_nodes(struct grouping *g)
 {
 	struct keyed *sorted = calloc(g->join_count + 1, sizeof *sorted);
 	g->node = calloc(g->join_count + 1, sizeof *g->node);
-	if (!sorted || !g->node) {
-		free(sorted);
-		return -1;
-	}
 	for (size_t i = 0; i < g->join_count; i++)
 		sorted[i] = (struct keyed){ key_at(g, g->join[i].text), &g->join[i] };
 	qsort(sorted, g->join_count, sizeof *sorted, compare_keys);
@@ -132,22 +112,21 @@ static int make_nodes(struct grouping *g)
 		sorted[i].join->node = g->node_count - 1;
 	}
 	free(sorted);
-	return 0;
 }
 
-int grouping_collect(struct grouping *g)
+void grouping_collect(struct grouping *g)
 {
-	buffer_init(&g->text, KEYS_BYTES_MAX);
+	buffer_init(&g->text, SIZE_MAX);
 	g->first = calloc((size_t)g->entry_count + 1, sizeof *g->first);
-	if (!g->first)
-		return -1;
 	for (uint32_t e = 0; e < g->entry_count; e++) {
 		g->first[e] = g->join_count;
-		if (collect_entry(g, e) < 0)
-			return -1;
+		/* A correction belongs to the devices of its target. */
+		if (g->entry[e].target == NO_ENTRY)
+			event_mentions(g->entry[e].event, g->entry[e].author, add_join,
+				       &(struct collecting){ g, e });
 	}
 	g->first[g->entry_count] = g->join_count;
-	return make_nodes(g);
+	make_nodes(g);
 }
 
 /* --- links --- */
@@ -208,27 +187,22 @@ static void keep_last(struct grouping *g, struct link_event *all, size_t count)
 	}
 }
 
-int group_links_find(struct grouping *g)
+void group_links_find(struct grouping *g)
 {
 	struct link_event one;
 	size_t count = 0;
 	for (uint32_t i = 0; i < g->entry_count; i++)
 		count += read_link(g, i, &one);
 	if (count == 0)
-		return 0;
+		return;
 	struct link_event *all = calloc(count, sizeof *all);
 	g->link = calloc(count, sizeof *g->link);
-	if (!all || !g->link) {
-		free(all);
-		return -1;
-	}
 	count = 0;
 	for (uint32_t i = 0; i < g->entry_count; i++)
 		count += read_link(g, i, &all[count]);
 	qsort(all, count, sizeof *all, compare_links);
 	keep_last(g, all, count);
 	free(all);
-	return 0;
 }
 
 void grouping_clear(struct grouping *g)

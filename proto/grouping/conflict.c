@@ -96,8 +96,6 @@ static void agree_by_value(const struct grouping *g, uint32_t *agree)
 static uint32_t *agree_find(const struct grouping *g)
 {
 	uint32_t *agree = forest_create(g->node_count);
-	if (!agree)
-		return NULL;
 	for (size_t i = 0; i < g->link_count; i++)
 		forest_unite(agree, g->link[i].low, g->link[i].high);
 	for (uint32_t e = 0; e < g->entry_count; e++)
@@ -108,7 +106,7 @@ static uint32_t *agree_find(const struct grouping *g)
 static uint8_t *classes_find(const struct grouping *g, uint32_t *agree)
 {
 	uint8_t *classes = calloc(g->node_count + 1, 1);
-	for (uint32_t e = 0; classes && e < g->entry_count; e++) {
+	for (uint32_t e = 0; e < g->entry_count; e++) {
 		uint8_t class = g->entry[e].counted ? class_of_entry(&g->entry[e]) : 0;
 		for (size_t i = g->first[e]; class && i < g->first[e + 1]; i++) {
 			if (names_anchor(g, i))
@@ -203,11 +201,6 @@ bool *clashes_find(const struct grouping *g, uint32_t *parent)
 {
 	struct side *side = calloc((size_t)forest_size(g) + 1, sizeof *side);
 	bool *clash = calloc((size_t)forest_size(g) + 1, sizeof *clash);
-	if (!side || !clash) {
-		free(side);
-		free(clash);
-		return NULL;
-	}
 	for (uint32_t i = 0; i < g->node_count; i++) {
 		if (!is_anchor(&g->node[i]) || !g->node[i].counted)
 			continue;
@@ -221,36 +214,26 @@ bool *clashes_find(const struct grouping *g, uint32_t *parent)
 }
 
 /* Contests everything in a component that contains a contradiction, even over several steps. */
-static int contest_components(struct grouping *g)
+static void contest_components(struct grouping *g)
 {
 	uint32_t *parent = forest_create(forest_size(g));
 	bool *clash = NULL;
-	int rc = -1;
-	if (!parent || ties_join(g, parent) < 0)
-		goto out;
+	ties_join(g, parent);
 	clash = clashes_find(g, parent);
-	if (!clash)
-		goto out;
 	for (uint32_t i = 0; i < g->node_count + g->pair_count; i++) {
 		if (clash[forest_root(parent, i)] && !is_serial(g, i))
 			g->contested[i] = true;
 	}
-	rc = 0;
-out:
 	free(parent);
 	free(clash);
-	return rc;
 }
 
-int conflicts_find(struct grouping *g)
+void conflicts_find(struct grouping *g)
 {
 	g->contested = calloc((size_t)g->node_count + g->pair_count + 1, sizeof *g->contested);
 	g->agree = agree_find(g);
-	uint8_t *classes = g->agree ? classes_find(g, g->agree) : NULL;
-	if (!g->contested || !classes || shared_serials_find(g) < 0) {
-		free(classes);
-		return -1;
-	}
+	uint8_t *classes = classes_find(g, g->agree);
+	shared_serials_find(g);
 	/* Contest pairs before equal serials of two makers are taken to agree: two machines of a
 	 * bad series can have the same serial from two makers, and a pair proves less than a
 	 * label. */
@@ -258,9 +241,7 @@ int conflicts_find(struct grouping *g)
 	free(classes);
 	agree_by_value(g, g->agree);
 	g->classes = classes_find(g, g->agree);
-	if (!g->classes)
-		return -1;
 	contest_shared(g, g->agree, g->classes, false);
 	contest_boards(g);
-	return contest_components(g);
+	contest_components(g);
 }

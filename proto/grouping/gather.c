@@ -56,19 +56,14 @@ static void sort_members(struct groups *out, size_t used)
 }
 
 /* Numbers the devices by their first entry and lists their entries. */
-int members_list(struct grouping *g, struct groups *out)
+void members_list(struct grouping *g, struct groups *out)
 {
 	uint32_t *number = calloc((size_t)forest_size(g) + 1, sizeof *number);
 	uint8_t *shown = calloc((size_t)g->entry_count + 1, 1);
 	size_t room = 0, used = 0, first = 0;
-	int rc = -1;
-	if (!number || !shown)
-		goto out;
 	for (uint32_t e = 0; e < g->entry_count; e++)
 		room += shown_joins(g, e, shown, &first);
 	out->member = calloc(room + 1, sizeof *out->member);
-	if (!out->member)
-		goto out;
 	memset(shown, 0, g->entry_count);
 	for (uint32_t e = 0; e < g->entry_count; e++) {
 		size_t end = shown_joins(g, e, shown, &first);
@@ -84,11 +79,8 @@ int members_list(struct grouping *g, struct groups *out)
 		}
 	}
 	sort_members(out, used);
-	rc = 0;
-out:
 	free(number);
 	free(shown);
-	return rc;
 }
 
 /* --- identifiers of each device --- */
@@ -102,11 +94,11 @@ static int compare_joins(const void *left, const void *right)
 }
 
 /* For each node: whether an entry that counts gives its value, with whatever maker or owner. Free
- * it with free(). NULL: no memory. */
+ * it with free(). */
 static bool *values_given(const struct grouping *g)
 {
 	bool *given = calloc((size_t)g->node_count + 1, sizeof *given);
-	for (uint32_t i = 0, end; given && i < g->node_count; i = end) {
+	for (uint32_t i = 0, end; i < g->node_count; i = end) {
 		bool any = false;
 		for (end = i; end < g->node_count && node_same_value(g, i, end); end++)
 			any |= g->node[end].counted;
@@ -123,12 +115,6 @@ static struct join *joins_kept(const struct grouping *g, unsigned group_count, s
 	bool *counted = calloc((size_t)group_count + 1, sizeof *counted), *given = values_given(g);
 	struct join *kept = calloc(g->join_count + 1, sizeof *kept);
 	*count = 0;
-	if (!counted || !given || !kept) {
-		free(counted);
-		free(given);
-		free(kept);
-		return NULL;
-	}
 	for (size_t i = 0; i < g->join_count; i++) {
 		const struct join *j = &g->join[i];
 		if (j->root != NO_NODE)
@@ -147,18 +133,13 @@ static struct join *joins_kept(const struct grouping *g, unsigned group_count, s
 	return kept;
 }
 
-int idents_list(struct grouping *g, struct groups *out)
+void idents_list(struct grouping *g, struct groups *out)
 {
 	size_t count;
 	struct join *kept = joins_kept(g, out->count, &count);
-	int rc = -1;
-	if (!kept)
-		return -1;
 	/* reasons_find() needs them ordered by entry, so sort a copy */
 	struct join *sorted = calloc(count + 1, sizeof *sorted);
 	out->named = calloc(count + 1, sizeof *out->named);
-	if (!sorted || !out->named)
-		goto out;
 	for (size_t i = 0; i < count; i++)
 		sorted[i] = kept[i];
 	qsort(sorted, count, sizeof *sorted, compare_joins);
@@ -170,9 +151,7 @@ int idents_list(struct grouping *g, struct groups *out)
 		n->node = sorted[i].node;
 		node_ident(g, sorted[i].node, &n->ident);
 	}
-	rc = reasons_find(g, kept, count, out);
-out:
+	reasons_find(g, kept, count, out);
 	free(kept);
 	free(sorted);
-	return rc;
 }

@@ -75,16 +75,11 @@ static bool is_better(const struct grouping *g, uint32_t node, uint32_t than)
 	return a != b ? a < b : node < than;
 }
 
-int ties_join(const struct grouping *g, uint32_t *parent)
+void ties_join(const struct grouping *g, uint32_t *parent)
 {
 	/* for each entry: the contested node it belongs to if it has no others, or NO_NODE */
 	uint32_t *last = calloc((size_t)g->entry_count + 1, sizeof *last);
 	bool *settled = calloc((size_t)g->entry_count + 1, sizeof *settled);
-	if (!last || !settled) {
-		free(last);
-		free(settled);
-		return -1;
-	}
 	memset(last, 0xff, ((size_t)g->entry_count + 1) * sizeof *last);
 	for (size_t i = 0; i < g->link_count; i++)
 		forest_unite(parent, g->link[i].low, g->link[i].high);
@@ -103,7 +98,6 @@ int ties_join(const struct grouping *g, uint32_t *parent)
 	}
 	free(last);
 	free(settled);
-	return 0;
 }
 
 /*
@@ -133,46 +127,36 @@ static void unite_owners(const struct grouping *g, const uint32_t *owner, uint32
 }
 
 /* Removes owners that would join contradicting devices if all were joined. */
-static int refuse_owners(const struct grouping *g, uint32_t *owner)
+static void refuse_owners(const struct grouping *g, uint32_t *owner)
 {
 	uint32_t *trial = forest_create(forest_size(g));
 	bool *clash = NULL;
-	int rc = -1;
-	if (!trial)
-		return -1;
 	memcpy(trial, g->parent, forest_size(g) * sizeof *trial);
 	unite_owners(g, owner, trial);
 	clash = clashes_find(g, trial);
-	if (!clash)
-		goto out;
 	for (uint32_t i = 0; i < g->node_count; i++) {
 		if (owner[i] != NO_NODE && clash[forest_root(trial, i)])
 			owner[i] = NO_NODE;
 	}
-	rc = 0;
-out:
 	free(trial);
 	free(clash);
-	return rc;
 }
 
 /* All owners are determined before any is joined, so that no decision depends on another. */
-static int join_bare_serials(struct grouping *g)
+static void join_bare_serials(struct grouping *g)
 {
 	uint32_t *owner = calloc((size_t)g->node_count + 1, sizeof *owner);
 	bool any = false;
-	if (!owner)
-		return -1;
 	for (uint32_t i = 0; i < g->node_count; i++) {
 		bool asks = g->node[i].bare_serial && !g->contested[i];
 		owner[i] = asks ? only_maker(g, i) : NO_NODE;
 		any |= owner[i] != NO_NODE;
 	}
-	int rc = any ? refuse_owners(g, owner) : 0;
-	if (any && rc == 0)
+	if (any) {
+		refuse_owners(g, owner);
 		unite_owners(g, owner, g->parent);
+	}
 	free(owner);
-	return rc;
 }
 
 /* --- devices of entries that do not count --- */
@@ -181,12 +165,10 @@ static int join_bare_serials(struct grouping *g)
  * hostile list from using much more memory than its own size. */
 #define ANNOUNCED_ALONE_MAX 4096
 
-static int drop_announced(struct grouping *g)
+static void drop_announced(struct grouping *g)
 {
 	uint32_t alone = 0;
 	bool *known = calloc((size_t)forest_size(g) + 1, sizeof *known);
-	if (!known)
-		return -1;
 	for (uint32_t i = 0; i < g->node_count; i++) {
 		if (g->node[i].known)
 			known[forest_root(g->parent, i)] = true;
@@ -196,7 +178,6 @@ static int drop_announced(struct grouping *g)
 			g->node[i].dropped = true;
 	}
 	free(known);
-	return 0;
 }
 
 /* The device with which an entry that does not count is shown: one that it names and that other
@@ -251,38 +232,34 @@ static void set_roots(struct grouping *g)
 
 /* --- all stages --- */
 
-static int join_all(struct grouping *g)
+static void join_all(struct grouping *g)
 {
-	if (group_links_find(g) < 0 || pairs_find(g) < 0 || conflicts_find(g) < 0)
-		return -1;
+	group_links_find(g);
+	pairs_find(g);
+	conflicts_find(g);
 	g->parent = forest_create(forest_size(g));
-	if (!g->parent || ties_join(g, g->parent) < 0)
-		return -1;
-	return join_bare_serials(g);
+	ties_join(g, g->parent);
+	join_bare_serials(g);
 }
 
-static int find_groups(struct grouping *g, struct groups *out)
+static void find_groups(struct grouping *g, struct groups *out)
 {
-	if (grouping_collect(g) < 0)
-		return -1;
+	grouping_collect(g);
 	mark_nodes(g);
-	if (join_all(g) < 0 || arrivals_find(g) < 0 || drop_announced(g) < 0)
-		return -1;
+	join_all(g);
+	arrivals_find(g);
+	drop_announced(g);
 	set_roots(g);
-	if (members_list(g, out) < 0)
-		return -1;
-	return idents_list(g, out);
+	members_list(g, out);
+	idents_list(g, out);
 }
 
-int groups_find(const struct group_entry *entry, unsigned count, struct groups *out)
+void groups_find(const struct group_entry *entry, unsigned count, struct groups *out)
 {
 	struct grouping g = { .entry = entry, .entry_count = count };
 	memset(out, 0, sizeof *out);
-	int rc = find_groups(&g, out);
+	find_groups(&g, out);
 	grouping_clear(&g);
-	if (rc < 0)
-		groups_clear(out);
-	return rc;
 }
 
 void groups_clear(struct groups *g)

@@ -82,9 +82,9 @@ struct groups {
 	struct group_reason *reason; /* a spanning tree of each device's identifiers */
 };
 
-/* Groups entries that are in the order in which they happened. Returns 0, or -1 if memory runs out,
- * which leaves `out` empty. The caller frees the result with groups_clear(). */
-int groups_find(const struct group_entry *entry, unsigned count, struct groups *out);
+/* Groups entries that are in the order in which they happened. The caller frees the result with
+ * groups_clear(). */
+void groups_find(const struct group_entry *entry, unsigned count, struct groups *out);
 void groups_clear(struct groups *g);
 /* Returns the index after the last member of the group that begins at member `first`. */
 size_t group_end(const struct groups *g, size_t first);

@@ -26,7 +26,7 @@
 
 /* An identifier named by an entry. */
 struct join {
-	uint32_t text;            /* offset of its key in grouping.text */
+	size_t text; /* offset of its key in grouping.text */
 	uint32_t entry;
 	uint32_t node;
 	uint32_t met;             /* for an announced serial: the node that arrived, or NO_NODE */
@@ -36,7 +36,7 @@ struct join {
 
 /* An identifier. The text of its key is kind, value, tab and scope. */
 struct node {
-	uint32_t text;
+	size_t text;
 	uint32_t token;           /* the node that stands for it in pairs, or NO_NODE */
 	Trac__IdentifierKind kind;
 	enum strength strength;
@@ -88,31 +88,29 @@ struct grouping {
 	uint32_t *parent;            /* forest of nodes, then pairs, then entries */
 };
 
-/* All of these return -1 when there is no memory. */
-
 /* Sets entries, joins and nodes, except node.joins. */
-int grouping_collect(struct grouping *g);
+void grouping_collect(struct grouping *g);
 void grouping_clear(struct grouping *g);
-int group_links_find(struct grouping *g);        /* sets links, and joins of their nodes */
-int pairs_find(struct grouping *g);        /* sets pairs and ties */
-int conflicts_find(struct grouping *g);    /* sets contested, agree and classes */
-int shared_serials_find(struct grouping *g);   /* It needs agree, and changes ties. */
+void group_links_find(struct grouping *g);    /* sets links, and joins of their nodes */
+void pairs_find(struct grouping *g);          /* sets pairs and ties */
+void conflicts_find(struct grouping *g);      /* sets contested, agree and classes */
+void shared_serials_find(struct grouping *g); /* It needs agree, and changes ties. */
 void ties_sort(struct grouping *g);
-int arrivals_find(struct grouping *g);     /* sets join.met */
+void arrivals_find(struct grouping *g); /* sets join.met */
 /* These need join.root. */
-int members_list(struct grouping *g, struct groups *out);
-int idents_list(struct grouping *g, struct groups *out);
+void members_list(struct grouping *g, struct groups *out);
+void idents_list(struct grouping *g, struct groups *out);
 /* Finds the reasons. join has the joins from which devices have their identifiers, ordered by
  * entry. */
-int reasons_find(const struct grouping *g, const struct join *join, size_t count,
-		 struct groups *out);
+void reasons_find(const struct grouping *g, const struct join *join, size_t count,
+		  struct groups *out);
 
 /* True for an identifier that joins entries which name nothing better. */
 bool node_is_of_board(const struct node *n);
 /* Joins entries by all current ties and links in a forest like g->parent. */
-int ties_join(const struct grouping *g, uint32_t *parent);
+void ties_join(const struct grouping *g, uint32_t *parent);
 /* For each root of such a forest: whether its identifiers contradict each other. Free it with
- * free(). NULL: no memory. */
+ * free(). */
 bool *clashes_find(const struct grouping *g, uint32_t *parent);
 
 static inline uint32_t forest_size(const struct grouping *g)

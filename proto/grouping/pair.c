@@ -53,25 +53,20 @@ static unsigned entry_tokens(const struct grouping *g, uint32_t e,
 	return kept < ENTRY_TOKENS_MAX ? kept : ENTRY_TOKENS_MAX;
 }
 
-static int add_seen(struct sightings *s, uint32_t a, uint32_t b, uint32_t entry)
+static void add_seen(struct sightings *s, uint32_t a, uint32_t b, uint32_t entry)
 {
-	if (!ARRAY_MORE(s->item, s->count, s->room))
-		return -1;
+	ARRAY_MORE(s->item, s->count, s->room);
 	s->item[s->count++] = (struct seen){ a, b, entry };
-	return 0;
 }
 
-static int see_entry(const struct grouping *g, uint32_t e, struct sightings *s)
+static void see_entry(const struct grouping *g, uint32_t e, struct sightings *s)
 {
 	uint32_t token[2 * EVENT_IDENTIFIERS_MAX];
 	unsigned count = entry_tokens(g, e, token);
 	for (unsigned i = 0; i < count; i++) {
-		for (unsigned k = i + 1; k < count; k++) {
-			if (add_seen(s, token[i], token[k], e) < 0)
-				return -1;
-		}
+		for (unsigned k = i + 1; k < count; k++)
+			add_seen(s, token[i], token[k], e);
 	}
-	return 0;
 }
 
 static int compare_seen(const void *left, const void *right)
@@ -152,25 +147,17 @@ void ties_sort(struct grouping *g)
 	g->tie_count = kept;
 }
 
-int pairs_find(struct grouping *g)
+void pairs_find(struct grouping *g)
 {
 	struct sightings s = { .item = NULL };
-	int rc = -1;
-	for (uint32_t e = 0; e < g->entry_count; e++) {
-		if (see_entry(g, e, &s) < 0)
-			goto out;
-	}
+	for (uint32_t e = 0; e < g->entry_count; e++)
+		see_entry(g, e, &s);
 	if (s.count > 0)
 		qsort(s.item, s.count, sizeof *s.item, compare_seen);
 	g->pair = calloc(s.count + 1, sizeof *g->pair);
 	g->tie = calloc(g->join_count + s.count + 1, sizeof *g->tie);
-	if (!g->pair || !g->tie)
-		goto out;
 	tie_nodes(g);
 	keep_shared(g, &s);
 	ties_sort(g);
-	rc = 0;
-out:
 	free(s.item);
-	return rc;
 }

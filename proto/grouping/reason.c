@@ -138,17 +138,13 @@ static int compare_reasons(const void *left, const void *right)
 	return (x->b > y->b) - (x->b < y->b);
 }
 
-int reasons_find(const struct grouping *g, const struct join *join, size_t count,
-		 struct groups *out)
+void reasons_find(const struct grouping *g, const struct join *join, size_t count,
+		  struct groups *out)
 {
 	struct finding f = { .grouping = g, .out = out };
 	f.parent = forest_create(out->named_count);
 	/* a spanning tree has one edge less than nodes */
 	out->reason = calloc(out->named_count + 1, sizeof *out->reason);
-	if (!f.parent || !out->reason) {
-		free(f.parent);
-		return -1;
-	}
 	add_pairs(&f);
 	add_entries(&f, join, count);
 	add_links(&f);
@@ -157,5 +153,4 @@ int reasons_find(const struct grouping *g, const struct join *join, size_t count
 	free(f.parent);
 	/* indexes in named rise with the groups */
 	qsort(out->reason, out->reason_count, sizeof *out->reason, compare_reasons);
-	return 0;
 }

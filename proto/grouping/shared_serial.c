@@ -125,26 +125,22 @@ static void assign_uses(const struct grouping *g, const struct use *use, size_t 
 	}
 }
 
-static int separate_phones(struct grouping *g, struct tie *tie, size_t count, size_t kinds)
+static void separate_phones(struct grouping *g, struct tie *tie, size_t count, size_t kinds)
 {
 	struct use *use = calloc(count, sizeof *use);
 	struct author_phone *known = calloc(count, sizeof *known);
-	const int rc = use && known ? 0 : -1;
 	g->contested[tie->node] = g->node[tie->node].is_shared = true;
-	for (size_t i = 0; rc == 0 && i < count; i++)
+	for (size_t i = 0; i < count; i++)
 		use[i] = (struct use){ &tie[i], &g->entry[tie[i].entry],
 				       find_phone(g, tie[i].entry, kinds) };
-	if (rc == 0) {
-		qsort(use, count, sizeof *use, compare_uses);
-		assign_uses(g, use, count, known);
-	}
+	qsort(use, count, sizeof *use, compare_uses);
+	assign_uses(g, use, count, known);
 	free(use);
 	free(known);
-	return rc;
 }
 
-/* Examines the ties of one serial number. Returns 1 if it has changed them, 0, or -1. */
-static int examine_serial(struct grouping *g, struct tie *tie, size_t count)
+/* Examines the ties of one serial number. Returns whether it has changed them. */
+static bool examine_serial(struct grouping *g, struct tie *tie, size_t count)
 {
 	const size_t kinds = is_placeholder(g, tie->node) ? NAME_KINDS : 1;
 	struct phone all = no_phone;
@@ -156,11 +152,12 @@ static int examine_serial(struct grouping *g, struct tie *tie, size_t count)
 	/* Other nodes know other phones with a placeholder, so it must not name even the first. */
 	g->node[tie->node].is_shared = kinds > 1 && name_of(&all) != NO_NODE;
 	if (!all.is_several)
-		return 0;
-	return separate_phones(g, tie, count, kinds) < 0 ? -1 : 1;
+		return false;
+	separate_phones(g, tie, count, kinds);
+	return true;
 }
 
-int shared_serials_find(struct grouping *g)
+void shared_serials_find(struct grouping *g)
 {
 	bool has_changed = false;
 	for (size_t i = 0, end; i < g->tie_count; i = end) {
@@ -169,12 +166,8 @@ int shared_serials_find(struct grouping *g)
 			end++;
 		if (node >= g->node_count || g->node[node].kind != TRAC__IDENTIFIER_KIND__SERIAL)
 			continue;
-		const int rc = examine_serial(g, &g->tie[i], end - i);
-		if (rc < 0)
-			return -1;
-		has_changed |= rc > 0;
+		has_changed |= examine_serial(g, &g->tie[i], end - i);
 	}
 	if (has_changed)
 		ties_sort(g);
-	return 0;
 }

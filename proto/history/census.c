@@ -30,7 +30,8 @@ void census_add(struct census *l, struct shelf *s, uint32_t life, struct life_li
 {
 	struct fact fact[FACTS_MAX];
 	const unsigned count = event_facts(line->input->event, fact);
-	for (unsigned i = 0; i < count && ARRAY_MORE(l->record, l->count, l->capacity); i++) {
+	for (unsigned i = 0; i < count; i++) {
+		ARRAY_MORE(l->record, l->count, l->capacity);
 		struct record *r = &l->record[l->count++];
 		*r = (struct record){ .fact = fact[i], .line = line, .life = life };
 		r->next_of_device = r->previous_of_number = NO_RECORD;

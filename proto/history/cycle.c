@@ -420,7 +420,7 @@ static unsigned cycles_max(const struct fold *f)
 	return max;
 }
 
-static int fold_begin(struct fold *f)
+static void fold_begin(struct fold *f)
 {
 	struct life *l = f->life;
 	l->came_back_at = l->handed_back_at = -1;
@@ -428,9 +428,8 @@ static int fold_begin(struct fold *f)
 	unsigned hand_overs = 0;
 	for (unsigned i = 0; i < l->line_count; i++)
 		hand_overs += entry_tag(fold_entry(f, i)) == TRAC__EVENT__BODY_MADE_AVAILABLE;
-	if (hand_overs && !(l->hand_over = calloc(hand_overs, sizeof *l->hand_over)))
-		return -1;
-	return l->cycle ? 0 : -1;
+	if (hand_overs)
+		l->hand_over = calloc(hand_overs, sizeof *l->hand_over);
 }
 
 static void fold_end(struct fold *f)
@@ -473,38 +472,32 @@ struct work {
 };
 
 /* Inverts the list of members, which is sorted by life, to get the lives of each entry. */
-static int find_lives(struct work *w, unsigned entry_count, const struct groups *g)
+static void find_lives(struct work *w, unsigned entry_count, const struct groups *g)
 {
 	w->first = calloc((size_t)entry_count + 2, sizeof *w->first);
 	w->about = calloc(g->member_count + 1, sizeof *w->about);
-	if (!w->first || !w->about)
-		return -1;
 	for (size_t i = 0; i < g->member_count; i++)
 		w->first[g->member[i].entry + 2]++;
 	for (unsigned e = 2; e < entry_count + 2; e++)
 		w->first[e] += w->first[e - 1];
 	for (size_t i = 0; i < g->member_count; i++)
 		w->about[w->first[g->member[i].entry + 1]++] = g->member[i].group;
-	return 0;
 }
 
-static int folds_begin(struct work *w, struct lives *l, const struct lives *draft,
-		       const struct entry *entry, const struct groups *g)
+static void folds_begin(struct work *w, struct lives *l, const struct lives *draft,
+			const struct entry *entry, const struct groups *g)
 {
 	size_t member = 0;
 	w->fold = calloc((size_t)l->count + 1, sizeof *w->fold);
-	if (!w->fold || parts_begin(&w->parts, l) < 0)
-		return -1;
+	parts_begin(&w->parts, l);
 	for (uint32_t i = 0; i < l->count; i++) {
 		w->fold[i] = (struct fold){
 			.life = &l->life[i], .number = i, .parts = &w->parts, .entry = entry,
 			.member = g->member + member, .holder = "", .draft = draft,
 		};
 		member += l->life[i].line_count;
-		if (fold_begin(&w->fold[i]) < 0)
-			return -1;
+		fold_begin(&w->fold[i]);
 	}
-	return 0;
 }
 
 /* Visits the lines in the same order as fold_entries(). */
@@ -545,22 +538,19 @@ static void fold_entries(struct work *w, struct lives *l, const struct entry *en
 	}
 }
 
-int cycles_fold(struct lives *l, const struct lives *draft, const struct entry *entry,
-		unsigned entry_count, const struct groups *g, struct parts *parts)
+void cycles_fold(struct lives *l, const struct lives *draft, const struct entry *entry,
+		 unsigned entry_count, const struct groups *g, struct parts *parts)
 {
 	struct work w = { .fold = NULL };
-	int rc = -1;
-	if (find_lives(&w, entry_count, g) < 0 || folds_begin(&w, l, draft, entry, g) < 0)
-		goto out;
+	find_lives(&w, entry_count, g);
+	folds_begin(&w, l, draft, entry, g);
 	fill_census(&w, l, entry, entry_count);
 	fold_entries(&w, l, entry, entry_count);
 	for (uint32_t i = 0; i < l->count; i++)
 		fold_end(&w.fold[i]);
-	rc = parts_finish(&w.parts, parts);
-out:
+	parts_finish(&w.parts, parts);
 	free(w.fold);
 	free(w.first);
 	free(w.about);
 	parts_work_clear(&w.parts);
-	return rc;
 }

@@ -436,8 +436,6 @@ int day_order_settle(const struct entry *all, const struct group_member *member,
 	if (i == count)
 		return has_moved;
 	struct slot *slot = calloc(count, sizeof *slot);
-	if (!slot)
-		return -1;
 	for (i = 0; i < count; i++) {
 		const struct entry *e = &all[member[i].entry];
 		const enum movement movement = kind_movement(e->kind);

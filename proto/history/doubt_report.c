@@ -94,31 +94,25 @@ static int compare_citations(const void *left, const void *right)
 	return c ? c : compare_inputs(a->by->line->input, b->by->line->input);
 }
 
-static int add_citation(struct citations *c, const uint8_t *report)
+static void add_citation(struct citations *c, const uint8_t *report)
 {
-	if (!ARRAY_MORE(c->item, c->count, c->room))
-		return -1;
+	ARRAY_MORE(c->item, c->count, c->room);
 	c->item[c->count++] = (struct citation){ report, NULL, c->cited_count - 1 };
-	return 0;
 }
 
-static int add_cited(struct citations *c, struct life_line *line)
+static void add_cited(struct citations *c, struct life_line *line)
 {
 	const uint8_t *report[REPORTS_MAX];
 	unsigned reports = is_erasure(line) ? reports_of(line->input->event, report) : 0;
 	if (reports == 0)
-		return 0;
-	if (!ARRAY_MORE(c->cited, c->cited_count, c->cited_room))
-		return -1;
+		return;
+	ARRAY_MORE(c->cited, c->cited_count, c->cited_room);
 	struct cited *cited = &c->cited[c->cited_count++];
 	cited->line = line;
 	medium_name(line->input->same, line->input->event->data_erased->medium, cited->serial,
 		    cited->wwn);
-	for (unsigned k = 0; k < reports; k++) {
-		if (add_citation(c, report[k]) < 0)
-			return -1;
-	}
-	return 0;
+	for (unsigned k = 0; k < reports; k++)
+		add_citation(c, report[k]);
 }
 
 static int compare_serials(const void *a, const void *b)
@@ -126,7 +120,7 @@ static int compare_serials(const void *a, const void *b)
 	return strcmp(a, b);
 }
 
-static int serials_find_shared(struct lives *l)
+static void serials_find_shared(struct lives *l)
 {
 	char serial[TEXT_MAX + 1];
 	unsigned room = 0;
@@ -138,14 +132,12 @@ static int serials_find_shared(struct lives *l)
 			event_shared_serial(line[k].input->event, serial);
 			if (!*serial || !line_counts(&line[k]))
 				continue;
-			if (!ARRAY_MORE(l->shared, l->shared_count, room))
-				return -1;
+			ARRAY_MORE(l->shared, l->shared_count, room);
 			memcpy(l->shared[l->shared_count++], serial, sizeof serial);
 		}
 	}
 	if (l->shared_count)
 		qsort(l->shared, l->shared_count, sizeof *l->shared, compare_serials);
-	return 0;
 }
 
 bool serial_is_shared(const struct lives *l, const char *serial)
@@ -165,17 +157,15 @@ static bool is_of_several(const struct lives *l, const struct life_input *at)
 }
 
 /* Marks the erasures of a shared serial number, and collects the cited reports. */
-static int mark_lines(struct citations *c, struct life_line *line, unsigned count)
+static void mark_lines(struct citations *c, struct life_line *line, unsigned count)
 {
 	for (unsigned i = 0; i < count; i++) {
 		if (is_erasure(&line[i]) && is_of_several(c->lives, line[i].input)) {
 			line[i].doubts |= DOUBT_SHARED_SERIAL;
 			line[i].notes |= NOTE_IMPLAUSIBLE;
 		}
-		if (add_cited(c, &line[i]) < 0)
-			return -1;
+		add_cited(c, &line[i]);
 	}
-	return 0;
 }
 
 static void mark_same(struct life_line *line)
@@ -201,17 +191,15 @@ static void mark_shared(struct citations *c)
 	}
 }
 
-int lives_doubt(struct lives *l)
+void lives_doubt(struct lives *l)
 {
 	struct citations c = { .lives = l };
-	int rc = serials_find_shared(l);
-	for (unsigned i = 0; i < l->count && rc == 0; i++)
-		rc = mark_lines(&c, l->life[i].line, l->life[i].line_count);
-	if (rc == 0)
-		rc = mark_lines(&c, l->other, l->other_count);
-	if (rc == 0 && c.count)
+	serials_find_shared(l);
+	for (unsigned i = 0; i < l->count; i++)
+		mark_lines(&c, l->life[i].line, l->life[i].line_count);
+	mark_lines(&c, l->other, l->other_count);
+	if (c.count)
 		mark_shared(&c);
 	free(c.item);
 	free(c.cited);
-	return rc;
 }

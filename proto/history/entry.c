@@ -7,12 +7,10 @@
 #include "proto/history/passes.h"
 #include "proto/redaction/erases.h"
 
-int entries_group(const struct entry *entry, unsigned count, struct groups *out)
+void entries_group(const struct entry *entry, unsigned count, struct groups *out)
 {
 	struct group_entry *all = reallocarray(NULL, count, sizeof *all);
 	*out = (struct groups){ 0 };
-	if (!all)
-		return -1;
 	for (unsigned i = 0; i < count; i++) {
 		all[i] = (struct group_entry){
 			.event = entry[i].input->event,
@@ -22,9 +20,8 @@ int entries_group(const struct entry *entry, unsigned count, struct groups *out)
 			.is_corrected = entry[i].notes & NOTE_CORRECTED,
 		};
 	}
-	const int rc = groups_find(all, count, out);
+	groups_find(all, count, out);
 	free(all);
-	return rc;
 }
 
 static bool is_statement(const struct entry *e)

@@ -321,27 +321,27 @@ struct history {
 
 struct opened_bundle;
 
-/* The functions that return an int return 0, or -1 if memory runs out. Events are borrowed. */
+/* Events are borrowed. */
 
 /* Allocates space for `count` inputs in all. Until there are more, the inputs do not move. */
-int history_reserve(struct history *h, unsigned count);
+void history_reserve(struct history *h, unsigned count);
 /* Adds a copy of an input of another history, or of one that the store has described. */
-int history_add(struct history *h, const struct life_input *input);
+void history_add(struct history *h, const struct life_input *input);
 /* Adds an event that `member` is about to record. Such events are in the order of `number`. */
-int history_add_pending(struct history *h, const Trac__Event *e, const char *member,
-			uint32_t number);
+void history_add_pending(struct history *h, const Trac__Event *e, const char *member,
+			 uint32_t number);
 /* Returns the input that history_add_pending() adds. */
 struct life_input history_pending(const Trac__Event *e, const char *member, uint32_t number);
 /* Adds the events of a bundle, which must outlive the history. decoded[i] replaces entry i, or is
  * NULL to skip it. If `decoded` is NULL, the history decodes the entries itself. */
-int history_add_bundle(struct history *h, const struct opened_bundle *b,
-		       Trac__Event *const *decoded);
+void history_add_bundle(struct history *h, const struct opened_bundle *b,
+			Trac__Event *const *decoded);
 /* Makes the history free the event. After a failure, the event is already freed. */
-int history_own(struct history *h, Trac__Event *e);
+void history_own(struct history *h, Trac__Event *e);
 /* Sets `lives` and `parts` from the inputs. It may be called again after they have changed. */
-int history_compute(struct history *h);
+void history_compute(struct history *h);
 /* Computes the history again, as it was just before that input. Corrections and links remain. */
-int history_rewind(struct history *h, const struct life_input *first);
+void history_rewind(struct history *h, const struct life_input *first);
 void history_clear(struct history *h);
 /* Chooses the version of each device that this member has held last, or else the first version,
  * which is the default. Returns true if a device has several versions. */

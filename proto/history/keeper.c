@@ -333,8 +333,8 @@ static uint32_t group_of(uint32_t device, uint32_t first_claim, int version)
 	return version == 0 ? device : first_claim + (uint32_t)version - 1;
 }
 
-static int split_device(struct splitting *s, const struct entry *all, struct group_member *m,
-			size_t count)
+static void split_device(struct splitting *s, const struct entry *all, struct group_member *m,
+			 size_t count)
 {
 	struct claims *c = s->claims;
 	const uint32_t device = m->group, first_claim = s->groups->count + c->count;
@@ -342,21 +342,19 @@ static int split_device(struct splitting *s, const struct entry *all, struct gro
 	walk_begin(&w, all, m, count);
 	for (size_t i = 0; i < count; i++) {
 		const struct ruling r = step(&w, &all[m[i].entry]);
-		if (r.is_claim && !ARRAY_MORE(c->rival, c->count, s->claim_room))
-			return -1;
-		if (r.is_claim)
+		if (r.is_claim) {
+			ARRAY_MORE(c->rival, c->count, s->claim_room);
 			c->rival[c->count++] = group_of(device, first_claim, r.version - 1);
+		}
 		if (r.version != EVERY_VERSION && r.version != NO_VERSION)
 			m[i].group = group_of(device, first_claim, r.version);
 		for (int v = 1; r.version == EVERY_VERSION && v < w.count; v++) {
-			if (!ARRAY_MORE(s->added, s->added_count, s->added_room))
-				return -1;
+			ARRAY_MORE(s->added, s->added_count, s->added_room);
 			s->added[s->added_count++] = (struct group_member){
 				group_of(device, first_claim, v), m[i].entry
 			};
 		}
 	}
-	return 0;
 }
 
 static int compare_members(const void *left, const void *right)
@@ -366,26 +364,21 @@ static int compare_members(const void *left, const void *right)
 				    : (a->entry > b->entry) - (a->entry < b->entry);
 }
 
-int keepers_split(const struct entry *all, struct groups *g, struct claims *claims)
+void keepers_split(const struct entry *all, struct groups *g, struct claims *claims)
 {
 	struct splitting s = { .groups = g, .claims = claims };
-	int rc = 0;
-	for (size_t i = 0, end; rc == 0 && i < g->member_count; i = end) {
+	for (size_t i = 0, end; i < g->member_count; i = end) {
 		end = group_end(g, i);
-		rc = split_device(&s, all, g->member + i, end - i);
+		split_device(&s, all, g->member + i, end - i);
 	}
-	if (rc == 0 && s.added_count) {
+	if (s.added_count) {
 		const size_t count = g->member_count + s.added_count;
 		struct group_member *more = realloc(g->member, count * sizeof *more);
-		if (more) {
-			memcpy(more + g->member_count, s.added, s.added_count * sizeof *more);
-			g->member = more;
-			g->member_count = count;
-		}
-		rc = more ? 0 : -1;
+		memcpy(more + g->member_count, s.added, s.added_count * sizeof *more);
+		g->member = more;
+		g->member_count = count;
 	}
-	if (rc == 0 && claims->count)
+	if (claims->count)
 		qsort(g->member, g->member_count, sizeof *g->member, compare_members);
 	free(s.added);
-	return rc;
 }

@@ -28,12 +28,12 @@ const struct entry *keeper_find_late_shipment(const struct entry *all, const str
 /* Marks the entries of strangers as not counted, and sets is_by_keeper and is_reception. Returns
  * true if it has marked any. */
 bool keepers_judge(struct entry *all, const struct groups *g);
-/* Makes each claim a group of its own, after the existing groups. The caller frees claims->rival.
- * Returns -1 if memory runs out. */
-int keepers_split(const struct entry *all, struct groups *g, struct claims *claims);
+/* Makes each claim a group of its own, after the existing groups. The caller frees
+ * claims->rival. */
+void keepers_split(const struct entry *all, struct groups *g, struct claims *claims);
 
-/* Marks the links and splits of strangers as not counted. Returns 1 if it has marked any, 0, or -1
- * if memory runs out (keeper_link.c). */
-int keepers_judge_links(struct entry *all, unsigned count);
+/* Marks the links and splits of strangers as not counted. Returns whether it has marked any
+ * (keeper_link.c). */
+bool keepers_judge_links(struct entry *all, unsigned count);
 
 #endif

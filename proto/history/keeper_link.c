@@ -113,12 +113,10 @@ static bool admit_device_link(struct links *l, const struct entry *all, uint32_t
 	return true;
 }
 
-static int links_begin(struct links *l, const struct entry *all, unsigned count)
+static void links_begin(struct links *l, const struct entry *all, unsigned count)
 {
 	l->entry = calloc(count, sizeof *l->entry);
 	l->end = calloc(count, sizeof *l->end);
-	if (!l->entry || !l->end)
-		return -1;
 	for (unsigned i = 0; i < count; i++) {
 		l->entry[i] = all[i];
 		/* The edit that is the evidence of a link shows who has had the new number
@@ -126,16 +124,11 @@ static int links_begin(struct links *l, const struct entry *all, unsigned count)
 		l->entry[i].kind = kind_by_tag(all[i].input->event->body_case);
 		l->entry[i].counted &= !is_link(&all[i]) || is_redaction_link(&all[i]);
 	}
-	struct groups groups = { 0 };
-	const int rc = entries_group(l->entry, count, &groups);
-	if (rc == 0)
-		keepers_judge(l->entry, &groups);
-	l->groups = groups;
+	entries_group(l->entry, count, &l->groups);
+	keepers_judge(l->entry, &l->groups);
 	l->side = calloc(l->groups.count + 1, sizeof *l->side);
 	l->anchor = calloc(l->groups.count + 1, sizeof *l->anchor);
 	l->parent = forest_create(l->groups.count + 1);
-	if (rc < 0 || !l->side || !l->anchor || !l->parent)
-		return -1;
 	for (size_t i = 0; i < l->groups.member_count; i++) {
 		const struct group_member *m = &l->groups.member[i];
 		if (l->side[m->group].count++ == 0)
@@ -145,7 +138,6 @@ static int links_begin(struct links *l, const struct entry *all, unsigned count)
 		if (!l->end[m->entry][0])
 			l->end[m->entry][0] = m->group + 1;
 	}
-	return 0;
 }
 
 /* --- links between the serial numbers of disks --- */
@@ -186,24 +178,23 @@ static bool may_link_disks(const struct entry *all, unsigned count, const struct
 	       && (is_code(b->a) || !is_others_disk(all, count, b->b, link->input->author));
 }
 
-int keepers_judge_links(struct entry *all, unsigned count)
+bool keepers_judge_links(struct entry *all, unsigned count)
 {
 	struct links l = { 0 };
 	unsigned disk_links = 0;
-	int rc = 0;
-	for (uint32_t i = 0; rc >= 0 && i < count; i++) {
+	bool has_marked = false;
+	for (uint32_t i = 0; i < count; i++) {
 		struct entry *e = &all[i];
 		if (!is_link(e) || is_redaction_link(e))
 			continue;
-		if (!l.entry && links_begin(&l, all, count) < 0) {
-			rc = -1;
-		} else if (event_links_parts(e->input->event)
-				   ? disk_links++ >= SAME_PARTS_MAX
-					     || !may_link_disks(all, count, e)
-				   : !admit_device_link(&l, all, i)) {
+		if (!l.entry)
+			links_begin(&l, all, count);
+		if (event_links_parts(e->input->event)
+			    ? disk_links++ >= SAME_PARTS_MAX || !may_link_disks(all, count, e)
+			    : !admit_device_link(&l, all, i)) {
 			e->counted = false;
 			e->notes |= NOTE_CUSTODY | NOTE_NOT_KEEPER;
-			rc = 1;
+			has_marked = true;
 		}
 	}
 	groups_clear(&l.groups);
@@ -212,5 +203,5 @@ int keepers_judge_links(struct entry *all, unsigned count)
 	free(l.end);
 	free(l.parent);
 	free(l.anchor);
-	return rc;
+	return has_marked;
 }

@@ -12,15 +12,13 @@ struct source {
 	bool *is_placed;              /* for each entry: It is about a device. */
 };
 
-static int copy_lines(struct source *s, struct life *l)
+static void copy_lines(struct source *s, struct life *l)
 {
 	const struct group_member *member = s->groups->member + s->member;
 	const unsigned count = (unsigned)(group_end(s->groups, s->member) - s->member);
 	assert(count > 0);
 	s->member += count;
 	l->line = calloc(count, sizeof *l->line);
-	if (!l->line)
-		return -1;
 	l->line_count = count;
 	for (unsigned i = 0; i < count; i++) {
 		const struct entry *e = &s->entry[member[i].entry];
@@ -29,19 +27,17 @@ static int copy_lines(struct source *s, struct life *l)
 		l->line[i].notes = e->notes;
 		l->line[i].is_reception = e->counted && e->is_reception;
 	}
-	return 0;
 }
 
-static int allocate_identity(struct life *l, unsigned ident_count, unsigned evidence_count)
+static void allocate_identity(struct life *l, unsigned ident_count, unsigned evidence_count)
 {
 	l->ident = calloc(ident_count + 1, sizeof *l->ident);
 	l->evidence = calloc(evidence_count + 1, sizeof *l->evidence);
 	l->ident_count = ident_count;
 	l->evidence_count = evidence_count;
-	return l->ident && l->evidence ? 0 : -1;
 }
 
-static int create_life(struct source *s, struct life *l, uint32_t group)
+static void create_life(struct source *s, struct life *l, uint32_t group)
 {
 	const struct groups *g = s->groups;
 	const size_t named = s->named, reason = s->reason;
@@ -49,8 +45,7 @@ static int create_life(struct source *s, struct life *l, uint32_t group)
 		s->named++;
 	while (s->reason < g->reason_count && g->reason[s->reason].group == group)
 		s->reason++;
-	if (allocate_identity(l, (unsigned)(s->named - named), (unsigned)(s->reason - reason)) < 0)
-		return -1;
+	allocate_identity(l, (unsigned)(s->named - named), (unsigned)(s->reason - reason));
 	for (unsigned i = 0; i < l->ident_count; i++)
 		l->ident[i] = g->named[named + i].ident;
 	for (unsigned i = 0; i < l->evidence_count; i++) {
@@ -64,42 +59,38 @@ static int create_life(struct source *s, struct life *l, uint32_t group)
 		assert(l->evidence[i].b < l->ident_count);
 	}
 	l->first_version = l;
-	return copy_lines(s, l);
+	copy_lines(s, l);
 }
 
 /* A claim has the identifiers of the version that it contradicts. */
-static int create_claim(struct source *s, struct life *l, const struct life *rival)
+static void create_claim(struct source *s, struct life *l, const struct life *rival)
 {
-	if (allocate_identity(l, rival->ident_count, rival->evidence_count) < 0
-	    || copy_lines(s, l) < 0)
-		return -1;
+	allocate_identity(l, rival->ident_count, rival->evidence_count);
+	copy_lines(s, l);
 	memcpy(l->ident, rival->ident, l->ident_count * sizeof *l->ident);
 	memcpy(l->evidence, rival->evidence, l->evidence_count * sizeof *l->evidence);
 	l->first_version = rival->first_version;
 	l->line->rival = rival;
-	return 0;
 }
 
-int lives_create(struct lives *out, const struct entry *entry, unsigned count,
-		 const struct groups *g, const struct claims *claims)
+void lives_create(struct lives *out, const struct entry *entry, unsigned count,
+		  const struct groups *g, const struct claims *claims)
 {
 	struct source s = { .entry = entry, .groups = g };
 	s.is_placed = calloc(count, sizeof *s.is_placed);
 	out->other = calloc(count, sizeof *out->other);
 	out->life = calloc(g->count + claims->count + 1, sizeof *out->life);
-	int rc = s.is_placed && out->other && out->life ? 0 : -1;
-	for (unsigned i = 0; rc == 0 && i < g->count; i++)
-		rc = create_life(&s, &out->life[out->count++], i);
-	for (unsigned i = 0; rc == 0 && i < claims->count; i++)
-		rc = create_claim(&s, &out->life[out->count++], &out->life[claims->rival[i]]);
-	for (unsigned i = 0; rc == 0 && i < count; i++) {
+	for (unsigned i = 0; i < g->count; i++)
+		create_life(&s, &out->life[out->count++], i);
+	for (unsigned i = 0; i < claims->count; i++)
+		create_claim(&s, &out->life[out->count++], &out->life[claims->rival[i]]);
+	for (unsigned i = 0; i < count; i++) {
 		if (!s.is_placed[i])
 			out->other[out->other_count++] = (struct life_line){
 				.input = entry[i].input, .notes = entry[i].notes, .holder = ""
 			};
 	}
 	free(s.is_placed);
-	return rc;
 }
 
 void lives_clear(struct lives *l)

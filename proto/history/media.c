@@ -93,12 +93,9 @@ static uint32_t item_make(struct shelf *s, struct key *k)
 		return at;
 	if (s->count == SHELF_MAX)
 		return NO_ITEM;
-	char *copy = ARRAY_MORE(s->item, s->count, s->room) ? malloc(strlen(k->text) + 1) : NULL;
-	if (!copy || hashtable_add(&s->by_key, keyed_hash_text(k->text)) < 0) {
-		free(copy);
-		s->failed = true;
-		return NO_ITEM;
-	}
+	ARRAY_MORE(s->item, s->count, s->room);
+	char *copy = malloc(strlen(k->text) + 1);
+	hashtable_add(&s->by_key, keyed_hash_text(k->text));
 	memcpy(copy, k->text, strlen(k->text) + 1);
 	s->item[s->count] = (struct item){
 		.key = copy,
@@ -119,15 +116,12 @@ static uint32_t item_make(struct shelf *s, struct key *k)
 	return s->count++;
 }
 
-int shelf_init(struct shelf *s, const struct lives *l)
+void shelf_init(struct shelf *s, const struct lives *l)
 {
 	*s = (struct shelf){ .rack_count = l->count, .same = l->same, .lives = l };
 	s->rack = calloc((size_t)l->count + 1, sizeof *s->rack);
-	if (!s->rack)
-		return -1;
 	for (uint32_t i = 0; i < l->count; i++)
 		s->rack[i].first = s->rack[i].taken = NO_ITEM;
-	return 0;
 }
 
 void shelf_clear(struct shelf *s)

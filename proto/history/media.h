@@ -112,11 +112,10 @@ struct shelf {
 	struct hashtable by_key;   /* of item */
 	uint32_t rack_count;
 	struct rack *rack;         /* owned; one for each life */
-	bool failed;               /* no memory */
 };
 
-/* Prepares a shelf for all lives. -1: no memory. */
-int shelf_init(struct shelf *s, const struct lives *l);
+/* Prepares a shelf for all lives. */
+void shelf_init(struct shelf *s, const struct lives *l);
 void shelf_clear(struct shelf *s);
 /* Records which sizes occur with a serial, and which WWN belongs to it. Call it for all events, in
  * canonical order, before any is applied, so that a WWN alone identifies its medium regardless of

@@ -243,11 +243,9 @@ static void apply_correction(struct entry *all, unsigned at)
 	target->notes |= NOTE_CORRECTED;
 }
 
-static int mark_entries(struct entry *e, unsigned count)
+static void mark_entries(struct entry *e, unsigned count)
 {
 	struct by_id *ids = calloc(count, sizeof *ids);
-	if (!ids)
-		return -1;
 	for (unsigned i = 0; i < count; i++) {
 		const Trac__Event *event = e[i].input->event;
 		ids[i] = (struct by_id){ .entry = &e[i], .at = i, .has_id = has_good_id(event) };
@@ -268,19 +266,16 @@ static int mark_entries(struct entry *e, unsigned count)
 		apply_correction(e, i);
 	for (unsigned i = 0; i < count; i++)
 		e[i].counted = !(e[i].notes & (NOTE_INVALID | NOTE_REPEATED | NOTE_CORRECTED));
-	return 0;
 }
 
-int order_entries(struct life_input *input, unsigned count, struct entry **out,
-		  unsigned *out_count)
+void order_entries(struct life_input *input, unsigned count, struct entry **out,
+		   unsigned *out_count)
 {
 	*out = NULL;
 	*out_count = 0;
 	if (count == 0)
-		return 0;
+		return;
 	struct entry *e = calloc(count, sizeof *e);
-	if (!e)
-		return -1;
 	for (unsigned i = 0; i < count; i++) {
 		assert(input[i].event && input[i].author);
 		input[i].has_unsure_order = false;
@@ -291,13 +286,9 @@ int order_entries(struct life_input *input, unsigned count, struct entry **out,
 	}
 	qsort(e, count, sizeof *e, compare_entries);
 	count = drop_same_position(e, count);
-	if (mark_entries(e, count) < 0) {
-		free(e);
-		return -1;
-	}
+	mark_entries(e, count);
 	*out = e;
 	*out_count = count;
-	return 0;
 }
 
 /* --- wrong clocks --- */
@@ -377,7 +368,8 @@ static int sort_again(struct entry *e, unsigned count)
 	qsort(e, count, sizeof *e, compare_entries);
 	for (unsigned i = 0; i < count; i++)
 		entry_init(&e[i], e[i].input);
-	return mark_entries(e, count) < 0 ? -1 : 1;
+	mark_entries(e, count);
+	return 1;
 }
 
 int order_settle(struct entry *e, unsigned count, const struct groups *g)

@@ -33,10 +33,7 @@ static void place_part(struct part_work *w, struct track *t, int device,
 	struct stay *last = last_stay(t);
 	if (last && last->device == device)
 		return;
-	if (!ARRAY_MORE(p->stay, p->stay_count, t->stay_room)) {
-		w->failed = true;
-		return;
-	}
+	ARRAY_MORE(p->stay, p->stay_count, t->stay_room);
 	end_stay(w, t);
 	if (p->stay_count)
 		p->stay[p->stay_count - 1].to = at;
@@ -119,20 +116,15 @@ static void follow_part(struct part_work *w, uint32_t item, uint32_t life, const
 }
 
 /* Makes as many tracks as the shelf has room for. */
-static bool grow_tracks(struct part_work *w)
+static void grow_tracks(struct part_work *w)
 {
 	if (w->track_room >= w->shelf.count)
-		return true;
+		return;
 	struct track *more = realloc(w->track, w->shelf.room * sizeof *more);
-	if (!more) {
-		w->failed = true;
-		return false;
-	}
 	for (uint32_t i = w->track_room; i < w->shelf.room; i++)
 		more[i] = (struct track){ .alarm = NO_ALARM, .followers = NO_DISK };
 	w->track = more;
 	w->track_room = w->shelf.room;
-	return true;
 }
 
 /*
@@ -236,7 +228,10 @@ void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const stru
 	for (uint32_t i = other->first; i != NO_ITEM; i = w->shelf.item[i].next) {
 		const uint32_t copy = shelf_copy(&w->shelf, i, life);
 		r->overflow |= copy == NO_ITEM;
-		if (copy == NO_ITEM || !grow_tracks(w) || !w->track[i].first)
+		if (copy == NO_ITEM)
+			continue;
+		grow_tracks(w);
+		if (!w->track[i].first)
 			continue;
 		struct track *t = &w->track[copy];
 		t->part = w->track[i].part;
@@ -280,7 +275,7 @@ static int compare_tracks(const void *left, const void *right)
 	return c ? c : strcmp(a->part.ident.value, b->part.ident.value);
 }
 
-static int list_unnamed(const struct part_work *w, struct parts *out)
+static void list_unnamed(const struct part_work *w, struct parts *out)
 {
 	unsigned room = 0;
 	for (uint32_t life = 0; life < w->shelf.rack_count; life++) {
@@ -289,8 +284,7 @@ static int list_unnamed(const struct part_work *w, struct parts *out)
 			const struct item *i = &w->shelf.item[at];
 			if (i->ident.value[0])
 				continue;
-			if (!ARRAY_MORE(out->unnamed, out->unnamed_count, room))
-				return -1;
+			ARRAY_MORE(out->unnamed, out->unnamed_count, room);
 			out->unnamed[out->unnamed_count++] = (struct unnamed){
 				.device = life, .type = i->looks.type, .data = i->state,
 				.capacity_bytes = i->looks.size, .by = cleaned_by(i),
@@ -298,10 +292,9 @@ static int list_unnamed(const struct part_work *w, struct parts *out)
 			};
 		}
 	}
-	return 0;
 }
 
-static int list_parts(struct part_work *w, struct parts *out)
+static void list_parts(struct part_work *w, struct parts *out)
 {
 	uint32_t kept = 0;
 	for (uint32_t i = 0; i < w->track_room; i++) {
@@ -316,26 +309,23 @@ static int list_parts(struct part_work *w, struct parts *out)
 	out->part = calloc((size_t)kept + 1, sizeof *out->part);
 	if (kept > 0)
 		qsort(w->track, kept, sizeof *w->track, compare_tracks);
-	for (uint32_t i = 0; out->part && i < kept; i++) {
+	for (uint32_t i = 0; i < kept; i++) {
 		out->part[out->count++] = w->track[i].part;
 		w->track[i].part.stay = NULL;
 	}
-	return out->part ? 0 : -1;
 }
 
-int parts_begin(struct part_work *w, struct lives *l)
+void parts_begin(struct part_work *w, struct lives *l)
 {
 	*w = (struct part_work){ .lives = l };
 	w->device = calloc((size_t)l->count + 1, sizeof *w->device);
-	if (!w->device)
-		return -1;
 	for (uint32_t i = 0; i < l->count; i++)
 		w->device[i] = (struct device_track){
 			.holder = "", .alarm = NO_ALARM, .passage = NO_PASSAGE };
-	return shelf_init(&w->shelf, l);
+	shelf_init(&w->shelf, l);
 }
 
-int parts_finish(struct part_work *w, struct parts *out)
+void parts_finish(struct part_work *w, struct parts *out)
 {
 	*out = (struct parts){
 		.same = w->lives->same, .passage = w->passage, .disk = w->disk,
@@ -344,10 +334,8 @@ int parts_finish(struct part_work *w, struct parts *out)
 	w->passage = NULL;
 	w->disk = NULL;
 	alarms_finish(w, out);
-	if (!w->failed && !w->shelf.failed && list_unnamed(w, out) == 0 && list_parts(w, out) == 0)
-		return 0;
-	parts_clear(out);
-	return -1;
+	list_unnamed(w, out);
+	list_parts(w, out);
 }
 
 void parts_work_clear(struct part_work *w)

@@ -19,12 +19,9 @@
 /* Adds an alarm about a device, which names the item if that has an identifier. */
 static void raise_alarm(struct part_work *w, struct alarm alarm, uint32_t item)
 {
-	if (w->alarm_count == ALARMS_MAX || w->failed)
+	if (w->alarm_count == ALARMS_MAX)
 		return;
-	if (!ARRAY_MORE(w->alarm, w->alarm_count, w->alarm_room)) {
-		w->failed = true;
-		return;
-	}
+	ARRAY_MORE(w->alarm, w->alarm_count, w->alarm_room);
 	bool named = item != NO_ITEM && w->shelf.item[item].ident.value[0] != '\0';
 	uint32_t *chain = named ? &w->track[item].alarm : &w->device[alarm.device].alarm;
 	if (named) {
@@ -212,10 +209,6 @@ static int compare_raised(const void *left, const void *right)
 void alarms_finish(struct part_work *w, struct parts *out)
 {
 	out->alarm = calloc((size_t)w->alarm_count + 1, sizeof *out->alarm);
-	if (!out->alarm) {
-		w->failed = true;
-		return;
-	}
 	if (w->alarm_count > 0)
 		qsort(w->alarm, w->alarm_count, sizeof *w->alarm, compare_raised);
 	for (uint32_t i = 0; i < w->alarm_count; i++) {

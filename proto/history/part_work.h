@@ -50,13 +50,12 @@ struct part_work {
 	uint32_t passage_count, passage_room, disk_count, disk_room;
 	struct passage *passage;         /* owned */
 	struct passage_disk *disk;       /* owned */
-	bool failed;                     /* no memory */
 };
 
 /* --- part.c --- */
 
-/* Returns -1 if memory runs out. The caller must call parts_work_clear() in any case. */
-int parts_begin(struct part_work *w, struct lives *l);
+/* The caller must call parts_work_clear(). */
+void parts_begin(struct part_work *w, struct lives *l);
 /* Applies a fact to the item that it names, or else to that of its entry. Either may be NO_ITEM.
  * With IN_STOCK for `life`, the part stays where it is. Returns the item, or NO_ITEM. */
 uint32_t parts_follow(struct part_work *w, uint32_t life, const struct fact *f,
@@ -73,8 +72,8 @@ void parts_inherit(struct part_work *w, uint32_t life, uint32_t from, const stru
 void parts_require(struct part_work *w, uint32_t item, uint32_t life);
 /* Applies an arrival: see shelf_arrive(). */
 void parts_arrive(struct part_work *w, uint32_t life, const struct life_input *at, bool used);
-/* Moves the result to out. Returns -1 if memory ran out at any time. */
-int parts_finish(struct part_work *w, struct parts *out);
+/* Moves the result to out. */
+void parts_finish(struct part_work *w, struct parts *out);
 void parts_work_clear(struct part_work *w);
 
 /* --- census_apply.c --- */

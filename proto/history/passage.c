@@ -28,10 +28,7 @@ static struct passage_disk *add_disk(struct part_work *w, uint32_t passage, uint
 		p->overflow = true;
 		return NULL;
 	}
-	if (!ARRAY_MORE(w->disk, w->disk_count, w->disk_room)) {
-		w->failed = true;
-		return NULL;
-	}
+	ARRAY_MORE(w->disk, w->disk_count, w->disk_room);
 	if (p) {
 		uint32_t *link = &p->first_disk;
 		while (*link != NO_DISK)
@@ -103,7 +100,7 @@ void passage_adopt(struct part_work *w, uint32_t item, uint32_t nameless)
 	w->track[nameless].followers = NO_DISK;
 }
 
-/* Returns the current passage of a device; NULL if memory ran out before it had one. */
+/* Returns the current passage of a device, or NULL if it has none. */
 static struct passage *current(const struct part_work *w, uint32_t life)
 {
 	const uint32_t at = w->device[life].passage;
@@ -161,10 +158,7 @@ void passage_begin(struct part_work *w, uint32_t life, unsigned cycle, const str
 {
 	struct device_track *device = &w->device[life];
 	const struct rack *r = &w->shelf.rack[life];
-	if (!ARRAY_MORE(w->passage, w->passage_count, w->passage_room)) {
-		w->failed = true;
-		return;
-	}
+	ARRAY_MORE(w->passage, w->passage_count, w->passage_room);
 	const bool stays_empty = r->none && device->passage != NO_PASSAGE;
 	w->passage[w->passage_count] = (struct passage){
 		.previous = device->passage,

@@ -24,12 +24,10 @@ struct claims {
 	uint32_t *rival;
 };
 
-/* All functions that return an int return -1 if memory runs out. */
-
 /* --- entry.c --- */
 
 /* Calls groups_find() for at least one entry. */
-int entries_group(const struct entry *entry, unsigned count, struct groups *out);
+void entries_group(const struct entry *entry, unsigned count, struct groups *out);
 /* Discounts each edit whose author has no earlier event about the device that still counts. Returns
  * true if it has marked any. */
 bool entries_discount_edits(struct entry *all, const struct groups *g);
@@ -53,8 +51,8 @@ bool entry_is_version_of(const struct entry *e, const ProtobufCBinaryData *id);
 
 /* Sorts the inputs, drops duplicates, and marks repetitions and corrections. The caller frees
  * *out. */
-int order_entries(struct life_input *input, unsigned count, struct entry **out,
-		  unsigned *out_count);
+void order_entries(struct life_input *input, unsigned count, struct entry **out,
+		   unsigned *out_count);
 /* Moves the events of each device that have no time of day, or that a wrong clock has dated too
  * late. Returns 1 if any has moved, which changes the indexes of entries, and otherwise 0. */
 int order_settle(struct entry *e, unsigned count, const struct groups *g);
@@ -85,7 +83,7 @@ int wipe_order_settle(const struct entry *e, unsigned count, const struct groups
 #define SAME_PARTS_MAX 1024
 
 /* Collects those links. The caller frees *out, which is NULL if there are none. */
-int same_parts_find(const struct entry *entry, unsigned count, struct same_parts **out);
+void same_parts_find(const struct entry *entry, unsigned count, struct same_parts **out);
 /* Returns the normalised serial number that represents this one. `p` may be NULL. */
 const char *part_serial(const struct same_parts *p, const char *serial);
 
@@ -93,22 +91,22 @@ const char *part_serial(const struct same_parts *p, const char *serial);
 
 /* Creates a life for each group, with its identifiers and lines, and lists the other entries. The
  * caller calls lives_clear() also after a failure. */
-int lives_create(struct lives *out, const struct entry *entry, unsigned count,
-		 const struct groups *g, const struct claims *claims);
+void lives_create(struct lives *out, const struct entry *entry, unsigned count,
+		  const struct groups *g, const struct claims *claims);
 void lives_clear(struct lives *l);
 
 /* --- doubt_report.c --- */
 
 /* Marks the erasures that share a report or a serial number with another disk. */
-int lives_doubt(struct lives *l);
+void lives_doubt(struct lives *l);
 
 /* --- cycle.c --- */
 
 /* Applies the entries in order, to all lives together, because a disk may move between devices.
  * This sets the states, cycles and hand-overs of the lives, and the parts with their alarms.
  * `draft` is an earlier result, with the sensitivity of each cycle, or NULL for standard data. */
-int cycles_fold(struct lives *l, const struct lives *draft, const struct entry *entry,
-		unsigned entry_count, const struct groups *g, struct parts *parts);
+void cycles_fold(struct lives *l, const struct lives *draft, const struct entry *entry,
+		 unsigned entry_count, const struct groups *g, struct parts *parts);
 
 /* --- level.c --- */
 

@@ -48,17 +48,17 @@ static void link_part(struct same_parts *p, const Trac__IdentityLinked *l)
 	}
 }
 
-int same_parts_find(const struct entry *entry, unsigned count, struct same_parts **out)
+void same_parts_find(const struct entry *entry, unsigned count, struct same_parts **out)
 {
 	unsigned links = 0;
 	*out = NULL;
 	for (unsigned i = 0; i < count; i++)
 		links += entry[i].counted && event_links_parts(entry[i].input->event);
 	if (!links)
-		return 0;
+		return;
 	links = links < SAME_PARTS_MAX ? links : SAME_PARTS_MAX;
 	struct same_parts *p = *out = calloc(1, sizeof *p + 2 * links * sizeof *p->at);
-	for (unsigned i = 0; p && i < count && links > 0; i++) {
+	for (unsigned i = 0; i < count && links > 0; i++) {
 		const Trac__Event *e = entry[i].input->event;
 
 		if (!entry[i].counted || !event_links_parts(e))
@@ -66,5 +66,4 @@ int same_parts_find(const struct entry *entry, unsigned count, struct same_parts
 		link_part(p, e->identity_linked);
 		links--;
 	}
-	return p ? 0 : -1;
 }

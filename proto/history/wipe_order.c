@@ -119,8 +119,6 @@ int wipe_order_settle(const struct entry *e, unsigned count, const struct groups
 	if (wipes < 2)
 		return 0;
 	struct dated *d = calloc(count, sizeof *d);
-	if (!d)
-		return -1;
 	for (size_t i = 0; i < g->member_count;) {
 		size_t used = 0;
 		for (const size_t end = group_end(g, i); i < end; i++) {

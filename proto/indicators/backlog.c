@@ -63,8 +63,8 @@ static struct backlog_item *find(struct backlog *b, const struct backlog_item *k
 {
 	if (!b->item)
 		return NULL;
-	while (!b->failed && b->index.count < b->count)
-		b->failed = hashtable_add(&b->index, hash_item(&b->item[b->index.count])) < 0;
+	while (b->index.count < b->count)
+		hashtable_add(&b->index, hash_item(&b->item[b->index.count]));
 	for (uint32_t i = hashtable_find(&b->index, hash_item(key)); i != HASHTABLE_END;
 	     i = hashtable_next(&b->index, i)) {
 		struct backlog_item *at = &b->item[i];
@@ -293,7 +293,6 @@ void backlog_write(const struct backlog *b, unsigned last, struct buffer *out)
 		write_u32(out, (uint32_t)least(at->counts.unattributed, UINT32_MAX));
 		write_u32(out, (uint32_t)least(at->counts.withdrawn, UINT32_MAX));
 	}
-	out->failed |= summary.failed;
 	backlog_clear(&summary);
 }
 
@@ -307,9 +306,7 @@ void backlog_read(struct reader *in, struct backlog *b)
 			  sizeof at.department);
 		at.counts.unattributed = read_u32(in);
 		at.counts.withdrawn = read_u32(in);
-		if (ARRAY_MORE(b->item, b->count, b->room))
-			b->item[b->count++] = at;
-		else
-			in->failed = true;
+		ARRAY_MORE(b->item, b->count, b->room);
+		b->item[b->count++] = at;
 	}
 }

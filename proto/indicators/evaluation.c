@@ -87,8 +87,6 @@ int evaluation_finish(struct evaluation *e, struct fault *f)
 	if (!e->group)
 		return -1;
 	e->of_group = calloc(e->group_count, sizeof *e->of_group);
-	if (!e->of_group || e->backlog.failed)
-		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	e->along = indicator_query_along(e->query);
 	breakdown_prepare(&how, &e->backlog);
 	e->open = backlog_select(&e->backlog, &how.scope);

@@ -84,11 +84,8 @@ static struct figure_group *group_new(struct figure_sum *s, const char *name, ui
 		s->failed = SUM_GROUPS;
 		return NULL;
 	}
-	if (!ARRAY_MORE(s->group, s->group_count, s->group_room) ||
-	    hashtable_add(&s->by_group, hash) < 0) {
-		s->failed = SUM_NO_MEMORY;
-		return NULL;
-	}
+	ARRAY_MORE(s->group, s->group_count, s->group_room);
+	hashtable_add(&s->by_group, hash);
 	struct figure_group *g = &s->group[s->group_count++];
 	*g = (struct figure_group){ .name = "" };
 	memcpy(g->name, name, strlen(name) + 1);

@@ -157,7 +157,6 @@ struct backlog {
 	struct backlog_item *item; /* owned */
 	struct hashtable index;    /* of the first items */
 	bool lacks_destinations;
-	bool failed; /* no memory */
 };
 
 void backlog_clear(struct backlog *b);
@@ -186,7 +185,7 @@ int64_t backlog_due_ms(const struct backlog *b, const struct backlog_scope *scop
 
 /* Writes a summary of the months from 2000 to `last`, without the names of workshops. */
 void backlog_write(const struct backlog *b, unsigned last, struct buffer *out);
-/* Reads a summary. Sets in->failed if it is malformed or memory is short. Clear b in any case. */
+/* Reads a summary. Sets in->failed if it is malformed. Clear b in any case. */
 void backlog_read(struct reader *in, struct backlog *b);
 
 /* --- statuses (doc/indicators.md explains the rule) --- */
@@ -261,7 +260,6 @@ struct figure_frame {
 	unsigned workshops, reporting; /* admitted, and with at least one event */
 };
 
-/* Returns NULL if memory runs out. */
 struct figure_sum *figure_sum_create(const Trac__GroupBy *by, unsigned count);
 void figure_sum_destroy(struct figure_sum *s);
 /* Call these before the first cell. After figure_sum_ask(), other indicators may be wrong. */
@@ -281,7 +279,7 @@ void figure_sum_add(struct figure_sum *s, const struct contribution *cell);
 void figure_sum_add_terms(struct figure_sum *s, const struct contribution *like,
 			  const struct term *term, unsigned count);
 /* Ends a sum. Returns its groups, ordered by name; there is at least one. Returns NULL above
- * FIGURE_GROUPS_MAX or FIGURE_POINTS_MAX, or if memory runs out. */
+ * FIGURE_GROUPS_MAX or FIGURE_POINTS_MAX. */
 const struct figure_group *figure_sum_finish(struct figure_sum *s, unsigned *count,
 					     struct fault *f);
 

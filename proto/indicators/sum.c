@@ -72,8 +72,6 @@ struct figure_sum *figure_sum_create(const Trac__GroupBy *by, unsigned count)
 {
 	assert(count <= FIGURE_DIMENSIONS_MAX);
 	struct figure_sum *s = calloc(1, sizeof *s);
-	if (!s)
-		return NULL;
 	s->seed = keyed_hash_text("");
 	s->by_place = true;
 	for (unsigned i = 0; i < count; i++) {
@@ -145,11 +143,11 @@ static struct point *find_point(struct figure_sum *s, enum point_kind kind, uint
 	}
 	if (s->point_count == FIGURE_POINTS_MAX)
 		s->failed = SUM_POINTS;
-	else if (!ARRAY_MORE(s->point, s->point_count, s->point_room)
-		 || hashtable_add(&s->by_point, hash) < 0)
-		s->failed = SUM_NO_MEMORY;
-	else
+	else {
+		ARRAY_MORE(s->point, s->point_count, s->point_room);
+		hashtable_add(&s->by_point, hash);
 		s->point[s->point_count++] = (struct point){ group, kind, value, 0 };
+	}
 	return s->failed ? NULL : &s->point[s->point_count - 1];
 }
 
@@ -158,10 +156,7 @@ static struct structure_sum *find_structure(struct figure_sum *s, const char *na
 {
 	struct point *at = find_point(s, POINT_STRUCTURE, keyed_hash_text(name));
 	if (at && !at->a) {
-		if (!ARRAY_MORE(s->structure, s->structure_count, s->structure_room)) {
-			s->failed = SUM_NO_MEMORY;
-			return NULL;
-		}
+		ARRAY_MORE(s->structure, s->structure_count, s->structure_room);
 		s->structure[s->structure_count] = (struct structure_sum){ 0 };
 		at->a = ++s->structure_count;
 	}
@@ -263,14 +258,12 @@ static void report_failure(const struct figure_sum *s, struct fault *f)
 			  "the requested indicators have more than %d groups, "
 			  "which is the limit: %s",
 			  FIGURE_GROUPS_MAX, less);
-	else if (s->failed == SUM_POINTS)
+	else
 		fault_set(f, FAULT_LIMIT,
 			  "the requested indicators cover too many donors, "
 			  "referring organisations and durations (over %d in "
 			  "total): %s",
 			  FIGURE_POINTS_MAX, less);
-	else
-		fault_set(f, FAULT_LIMIT, "not enough memory to add up the indicators: %s", less);
 }
 
 static void never_below_0(uint64_t *sum, unsigned count)

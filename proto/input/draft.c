@@ -28,15 +28,13 @@ struct chunk {
 
 void *draft_alloc(struct draft *d, size_t size, struct fault *f)
 {
-	struct chunk *c = NULL;
-	if (size <= DRAFT_BYTES_MAX - d->used)
-		c = calloc(1, sizeof *c + size);
-	if (!c) {
+	if (size > DRAFT_BYTES_MAX - d->used) {
 		fault_set(f, FAULT_LIMIT, "the event is too long: an entry of the log holds at "
 					  "most %d bytes",
 			  ENTRY_SIZE_MAX);
 		return NULL;
 	}
+	struct chunk *c = calloc(1, sizeof *c + size);
 	c->next = d->memory;
 	d->memory = c;
 	d->used += size;
@@ -64,15 +62,9 @@ struct draft *draft_create(const struct kind *k)
 {
 	struct fault f;
 	struct draft *d = calloc(1, sizeof *d);
-	if (!d)
-		return NULL;
 	d->kind = k;
 	trac__event__init(&d->event);
 	d->body = draft_message(d, kind_body_type(k), &f);
-	if (!d->body) {
-		draft_destroy(d);
-		return NULL;
-	}
 	/* the members of the oneof are pointers at the same place */
 	d->event.body_case = (Trac__Event__BodyCase)k->tag;
 	d->event.collected = (void *)d->body;
@@ -443,7 +435,6 @@ void draft_origin_coarse(struct draft *d)
 void draft_commune(struct draft *d, const char *commune)
 {
 	struct fault f;
-	/* without memory, event_check() will report the missing commune */
 	d->event.commune = draft_text(d, commune, strlen(commune), &f);
 }
 

@@ -80,8 +80,10 @@ void registry_keep_final(struct registry *r, const struct closed_log *final)
 	struct closed_log *earlier = find_stated(r, &final->log);
 	if (earlier)
 		*earlier = *final;
-	else if (ARRAY_MORE(r->final, r->final_count, r->final_room))
+	else {
+		ARRAY_MORE(r->final, r->final_count, r->final_room);
 		r->final[r->final_count++] = *final;
+	}
 }
 
 const struct closed_log *registry_final(const struct registry *r, const struct log_id *log)

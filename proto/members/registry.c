@@ -95,28 +95,21 @@ static void insert(struct registry *r, const struct member *m)
 
 /* --- modification --- */
 
-static int reserve(struct registry *r, struct fault *f)
+static void reserve(struct registry *r)
 {
-	if (r->count == MEMBERS_MAX || ARRAY_MORE(r->member, r->count, r->room))
-		return 0;
-	return fault_set(f, FAULT_FULL, "not enough memory for more than %u members", r->count);
+	if (r->count < MEMBERS_MAX)
+		ARRAY_MORE(r->member, r->count, r->room);
 }
 
-static int reserve_closed(struct registry *r, struct fault *f)
+static void reserve_closed(struct registry *r)
 {
-	if (ARRAY_MORE(r->closed, r->closed_count, r->closed_room))
-		return 0;
-	return fault_set(f, FAULT_FULL, "not enough memory for more than %u closed logs",
-			 r->closed_count);
+	ARRAY_MORE(r->closed, r->closed_count, r->closed_room);
 }
 
 /* A statement ends two keys at most. */
-static int reserve_past(struct registry *r, struct fault *f)
+static void reserve_past(struct registry *r)
 {
-	if (ARRAY_MORE(r->past, r->past_count + 1, r->past_room))
-		return 0;
-	return fault_set(f, FAULT_FULL, "not enough memory for more than %u earlier keys",
-			 r->past_count);
+	ARRAY_MORE(r->past, r->past_count + 1, r->past_room);
 }
 
 /* Moves a member to its new place after its key in this order has changed. */
@@ -166,8 +159,10 @@ int registry_apply(struct registry *r, uint64_t index, struct span statement, st
 						 "next one is entry %" PRIu64,
 				 index, r->size);
 	/* reserve memory first, because the change borrows a member */
-	if (reserve(r, f) || reserve_closed(r, f) || reserve_past(r, f) ||
-	    registry_change(r, statement, &c, f))
+	reserve(r);
+	reserve_closed(r);
+	reserve_past(r);
+	if (registry_change(r, statement, &c, f))
 		return -1;
 	if (c.target)
 		*c.target = c.member;
@@ -195,6 +190,9 @@ int registry_replay(struct registry *r, uint64_t index, struct span statement, s
 
 /* --- the registry --- */
 
+const char registry_refusal[] =
+	FAULT_WORDS("the name of the network or the key of its authority is not valid");
+
 struct registry *registry_create(const char *network, const uint8_t authority_key[KEY_SIZE])
 {
 	struct registry *r;
@@ -203,8 +201,6 @@ struct registry *registry_create(const char *network, const uint8_t authority_ke
 	if (!network_name_is_valid(network))
 		return NULL;
 	r = malloc(sizeof *r);
-	if (!r)
-		return NULL;
 	/* the orders are read up to count only, and clearing them takes time */
 	memset(r, 0, offsetof(struct registry, sorted));
 	snprintf(r->network, sizeof r->network, "%s", network);

@@ -63,9 +63,10 @@ struct closed_log {
 struct guardians;
 struct registry;
 
-/* Creates an empty registry, owned by the caller. NULL: the network's name is invalid or there is
- * no memory. */
+/* Creates an empty registry, owned by the caller. NULL: the network's name is invalid. */
 struct registry *registry_create(const char *network, const uint8_t authority_key[KEY_SIZE]);
+/* The reason for a result of NULL. */
+extern const char registry_refusal[];
 void registry_destroy(struct registry *r);
 
 /*

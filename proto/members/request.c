@@ -75,7 +75,7 @@ int request_write(struct buffer *out, const char *network, const struct member *
 	write_format(&text, REQUEST_FIRST_LINE "\n");
 	write_fields(&text, network, &full);
 	if (text.failed) {
-		fault_set(f, FAULT_FULL, "not enough memory for the request of \"%s\"", full.name);
+		buffer_check(&text, FAULT_WORDS("the signed text"), f);
 		goto out;
 	}
 	rc = note_sign(out, (struct span){ text.data, text.used }, s, f);
@@ -315,8 +315,9 @@ int petition_write(struct buffer *out, const char *network, const struct member 
 				 m->name, m->commune[0] ? m->commune : "unknown", hub->name);
 	buffer_init(&text, NOTE_BYTES_MAX);
 	petition_text(&text, network, hub->name, m);
-	rc = text.failed ? fault_set(f, FAULT_FULL, "not enough memory for the admission request") :
-		note_sign(out, (struct span){ text.data, text.used }, s, f);
+	rc = buffer_check(&text, FAULT_WORDS("the signed text"), f) < 0
+		     ? -1
+		     : note_sign(out, (struct span){ text.data, text.used }, s, f);
 	buffer_clear(&text);
 	return rc;
 }
@@ -355,8 +356,9 @@ int petition_check(const char *network, const struct member *hub, const struct m
 	int rc;
 	buffer_init(&text, NOTE_BYTES_MAX);
 	petition_text(&text, network, hub->name, m);
-	rc = text.failed ? fault_set(f, FAULT_FULL, "not enough memory for the admission request") :
-		verifier_check(&hub->key, (struct span){ text.data, text.used }, signature);
+	rc = buffer_check(&text, FAULT_WORDS("the signed text"), f) < 0
+		     ? -1
+		     : verifier_check(&hub->key, (struct span){ text.data, text.used }, signature);
 	buffer_clear(&text);
 	return rc;
 }

@@ -22,8 +22,9 @@ int epoch_request_write(struct buffer *out, const struct epoch_request *q, const
 	buffer_init(&text, NOTE_BYTES_MAX);
 	write_format(&text, FIRST_LINE "\nnetwork %s\nname %s\nepoch %u\nsize %" PRIu64 "\nroot %s\n"
 		     "reason %s\n", q->network, q->name, q->epoch, q->size, root, q->reason);
-	rc = text.failed ? fault_set(f, FAULT_FULL, "not enough memory for the request") :
-		note_sign(out, (struct span){ text.data, text.used }, s, f);
+	rc = buffer_check(&text, FAULT_WORDS("the signed text"), f) < 0
+		     ? -1
+		     : note_sign(out, (struct span){ text.data, text.used }, s, f);
 	buffer_clear(&text);
 	return rc;
 }

@@ -41,8 +41,9 @@ int rotation_write(struct buffer *out, const struct rotation *q, const struct si
 		     "\nsign-key %s\nlink-key %s\n", q->network, q->name, q->from, sign_key,
 		     link_key);
 	bytes = (struct span){ text.data, text.used };
-	rc = text.failed ? fault_set(f, FAULT_FULL, "not enough memory for the request") :
-		note_sign(out, bytes, now, f) || note_add(out, bytes, next, f) ? -1 : 0;
+	rc = buffer_check(&text, FAULT_WORDS("the signed text"), f) < 0       ? -1
+	     : note_sign(out, bytes, now, f) || note_add(out, bytes, next, f) ? -1
+									      : 0;
 	buffer_clear(&text);
 	return rc;
 }

@@ -17,9 +17,8 @@ int statement_write(struct buffer *out, Trac__Statement *s, int64_t time_ms, str
 	s->has_time_ms = 1;
 	s->time_ms = time_ms;
 	pack(s, out);
-	if (out->failed)
-		return fault_set(f, FAULT_FULL, "not enough memory to write a statement for the "
-						"member log");
+	if (buffer_check(out, FAULT_WORDS("the signed text"), f) < 0)
+		return -1;
 	return 0;
 }
 

@@ -12,7 +12,7 @@ static void write_hash(struct buffer *b, struct span of)
 	write_bytes(b, h.b, sizeof h.b);
 }
 
-/* -1: no memory. The caller clears b. */
+/* The caller clears b. */
 static int write_answered(const struct answered *a, struct buffer *b, struct fault *f)
 {
 	static const char domain[] = "tracd answer v1\n";
@@ -24,8 +24,7 @@ static int write_answered(const struct answered *a, struct buffer *b, struct fau
 	write_u64(b, a->nonce);
 	write_hash(b, a->question);
 	write_hash(b, a->answer);
-	return b->failed ? fault_set(f, FAULT_FULL, "not enough memory for the signature of an "
-				     "answer") : 0;
+	return buffer_check(b, FAULT_WORDS("the signed text"), f);
 }
 
 int answer_sign(const struct signer *s, const struct answered *a,

@@ -22,7 +22,6 @@ struct answered {
 	struct span question, answer;
 };
 
-/* -1: no memory. */
 int answer_sign(const struct signer *s, const struct answered *a,
 		uint8_t signature[ANSWER_SIGNATURE_SIZE], struct fault *f);
 /* Returns 0 if that key signed it, else FAULT_UNPROVED. */

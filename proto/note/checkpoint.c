@@ -117,8 +117,7 @@ int checkpoint_sign_contact(const struct checkpoint *c, const char *contact,
 	if (*contact)
 		write_format(&text, CONTACT "%s\n", contact);
 	if (text.failed) {
-		fault_set(f, FAULT_FULL, "not enough memory for a checkpoint of \"%s\"",
-			  c->origin);
+		buffer_check(&text, FAULT_WORDS("the signed text"), f);
 		goto out;
 	}
 	rc = note_sign(out, (struct span){ text.data, text.used }, s, f);

@@ -16,7 +16,7 @@
 
 /* Whether all fields are there. */
 bool gap_is_whole(const Trac__Gap *g);
-/* Writes the signature of a gap of the log with this origin. -1: no memory. */
+/* Writes the signature of a gap of the log with this origin. */
 int gap_sign(const struct signer *s, const char *origin, const Trac__Gap *g,
 	     uint8_t signature[SIGNATURE_SIZE]);
 /* Whether that key has signed it. */

@@ -28,7 +28,7 @@ int letter_sign(const struct signer *s, const char *network, struct gossip *g, s
 	buffer_init(&b, TEXT_BYTES_MAX);
 	write_letter(g, network, &b);
 	if (b.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory to sign a relayed message");
+		rc = buffer_check(&b, FAULT_WORDS("the signed text"), f);
 	else
 		signer_sign(s, (struct span){ b.data, b.used }, g->letter.signature);
 	buffer_clear(&b);
@@ -43,7 +43,7 @@ int letter_check(const struct verifier *v, const char *network, const struct gos
 	buffer_init(&b, TEXT_BYTES_MAX);
 	write_letter(g, network, &b);
 	if (b.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory to verify a relayed message");
+		rc = buffer_check(&b, FAULT_WORDS("the signed text"), f);
 	else if (verifier_check(v, (struct span){ b.data, b.used }, g->letter.signature) < 0)
 		rc = fault_set(f, FAULT_UNPROVED, "a relayed message claims to come from %s, but "
 			       "is not signed by that member's key", g->letter.from);

@@ -14,7 +14,7 @@
 #include "proto/note/keys.h"
 #include "proto/wire/gossip.h"
 
-/* Fills g->letter.signature. -1: no memory. */
+/* Fills g->letter.signature. */
 int letter_sign(const struct signer *s, const char *network, struct gossip *g, struct fault *f);
 /* Returns 0 if the letter is signed by this key, else FAULT_UNPROVED. */
 int letter_check(const struct verifier *v, const char *network, const struct gossip *g,

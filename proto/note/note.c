@@ -241,9 +241,8 @@ static int add_line(struct buffer *out, const struct verifier *v, const uint8_t 
 	assert(size <= LINE_BYTES_MAX);
 	base64_write(base64, bytes, size);
 	write_format(out, "%s%s %s\n", dash, v->name, base64);
-	if (out->failed)
-		return fault_set(f, FAULT_LIMIT, "cannot add the signature of \"%s\": the note is "
-				 "too long, or there is not enough memory", v->name);
+	if (buffer_check(out, FAULT_WORDS("the signed text"), f) < 0)
+		return -1;
 	return 0;
 }
 
@@ -269,10 +268,9 @@ int note_cosign(struct buffer *out, struct span text, const struct signer *s, in
 	assert(v->type == KEY_COSIGNATURE && time_s >= 0);
 	assert(text.size > 0 && text.data[text.size - 1] == '\n');
 	write_cosigned(&message, text, (uint64_t)time_s);
-	if (message.failed) {
+	if (buffer_check(&message, FAULT_WORDS("the signed text"), f) < 0) {
 		buffer_clear(&message);
-		return fault_set(f, FAULT_FULL, "not enough memory for the cosignature of \"%s\"",
-				 v->name);
+		return -1;
 	}
 	memcpy(bytes, v->id, sizeof v->id);
 	put_u64(bytes + sizeof v->id, (uint64_t)time_s);

@@ -17,8 +17,7 @@ int seen_sign(const struct seen *e, const struct signer *s, struct buffer *out, 
 	write_format(&text, "by %s\nanswers %016" PRIx64 "\nmade %" PRIu64 "\n",
 		     signer_verifier(s)->name, e->nonce, e->made_s);
 	if (text.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory to sign a statement about the "
-					      "state of a log");
+		rc = buffer_check(&text, FAULT_WORDS("the signed text"), f);
 	else
 		rc = note_sign(out, (struct span){ text.data, text.used }, s, f);
 	buffer_clear(&text);

@@ -39,12 +39,10 @@ void horizon_clear(struct horizon_text *h)
 	*h = (struct horizon_text){ .count = 0 };
 }
 
-int horizon_add(struct horizon_text *h, const struct horizon_log *log)
+void horizon_add(struct horizon_text *h, const struct horizon_log *log)
 {
-	if (!ARRAY_MORE(h->log, h->count, h->room))
-		return -1;
+	ARRAY_MORE(h->log, h->count, h->room);
 	h->log[h->count++] = *log;
-	return 0;
 }
 
 static int log_compare(const void *left, const void *right)
@@ -102,10 +100,10 @@ static int logs_parse(struct span text, struct horizon_text *out)
 {
 	while (text.size > 0) {
 		struct horizon_log log = { .size = 0 };
-		if (!take_log(&text, &log) ||
-		    (out->count && strcmp(out->log[out->count - 1].origin, log.origin) >= 0) ||
-		    horizon_add(out, &log) < 0)
+		if (!take_log(&text, &log)
+		    || (out->count && strcmp(out->log[out->count - 1].origin, log.origin) >= 0))
 			return -1;
+		horizon_add(out, &log);
 	}
 	return 0;
 }

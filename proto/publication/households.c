@@ -19,12 +19,10 @@ void households_clear(struct households *h)
 
 void households_add(struct households *h, const struct household_row *row)
 {
-	if (row->month < PUBLIC_FIRST_MONTH || h->failed)
+	if (row->month < PUBLIC_FIRST_MONTH)
 		return;
-	if (ARRAY_MORE(h->row, h->count, h->room))
-		h->row[h->count++] = *row;
-	else
-		h->failed = true;
+	ARRAY_MORE(h->row, h->count, h->room);
+	h->row[h->count++] = *row;
 }
 
 unsigned households_last(int64_t now_ms)
@@ -165,7 +163,7 @@ int households_read(struct span text, unsigned last, struct households *h)
 	*h = (struct households){ .count = 0 };
 	if (!span_take_word(&text, TITLE) || !number_take(&text, '\n', UINT16_MAX, &until))
 		return -1;
-	while (text.size > 0 && !h->failed) {
+	while (text.size > 0) {
 		struct household_row r = { .month = 0 };
 		if (!row_take(&text, &r)) {
 			households_clear(h);
@@ -175,8 +173,5 @@ int households_read(struct span text, unsigned last, struct households *h)
 			households_add(h, &r);
 	}
 	h->until = (uint16_t)(until < last ? until : last);
-	if (!h->failed)
-		return 0;
-	households_clear(h);
-	return -1;
+	return 0;
 }

@@ -148,7 +148,7 @@ static void cell_bound(struct cell *c, const struct cell *first, unsigned thresh
 /* --- telling --- */
 
 /* Copies the rows of a month's quarter to `room`, so that the many sums of that quarter do not read
- * those of all years. Returns the copy, or the whole table if memory is short. */
+ * those of all years. Returns the copy. */
 static const struct households *select_quarter(const struct households *h, unsigned month,
 					       struct households *room)
 {
@@ -157,7 +157,7 @@ static const struct households *select_quarter(const struct households *h, unsig
 		if (h->row[i].month / 3u == month / 3)
 			households_add(room, &h->row[i]);
 	}
-	return room->failed ? h : room;
+	return room;
 }
 
 struct telling {

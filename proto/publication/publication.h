@@ -74,7 +74,6 @@ struct households {
 	uint16_t until; /* the last month that was over when it was frozen; 0: never */
 	unsigned count, room;
 	struct household_row *row; /* owned */
-	bool failed;               /* no memory */
 };
 
 void households_clear(struct households *h);
@@ -177,8 +176,7 @@ struct horizon_text {
 /* The hash of the tables of conf/data that decide what counts: the law, test grids and
  * placeholders. */
 void horizon_tables(struct hash *out);
-/* -1: no memory. */
-int horizon_add(struct horizon_text *h, const struct horizon_log *log);
+void horizon_add(struct horizon_text *h, const struct horizon_log *log);
 /* Orders the logs and appends the text to out. */
 void horizon_write(struct horizon_text *h, struct buffer *out);
 /* Accepts exactly what horizon_write() writes. FAULT_INPUT. Clear out also after a failure. */

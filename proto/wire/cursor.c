@@ -7,8 +7,6 @@
 #define PREFIX "c1"
 #define CHECKSUM_SIZE 4
 
-static const char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
 /* FNV-1a. It detects a cursor that was cut, for example by a database column. */
 static uint32_t checksum(const uint8_t *data, size_t size)
 {
@@ -16,35 +14,6 @@ static uint32_t checksum(const uint8_t *data, size_t size)
 	for (size_t i = 0; i < size; i++)
 		sum = (sum ^ data[i]) * 16777619u;
 	return sum;
-}
-
-static bool decode(const char *text, struct buffer *out)
-{
-	unsigned bits = 0, count = 0;
-	for (; *text; text++) {
-		const char *digit = strchr(alphabet, *text);
-		if (!digit)
-			return false;
-		bits = bits << 6 | (unsigned)(digit - alphabet);
-		count += 6;
-		if (count >= 8) {
-			count -= 8;
-			write_u8(out, (uint8_t)(bits >> count));
-		}
-	}
-	return !out->failed;
-}
-
-static void encode(const struct buffer *bytes, struct buffer *out)
-{
-	unsigned bits = 0, count = 0;
-	for (size_t i = 0; i < bytes->used; i++) {
-		bits = bits << 8 | bytes->data[i];
-		for (count += 8; count >= 6; count -= 6)
-			write_u8(out, (uint8_t)alphabet[bits >> (count - 6) & 63]);
-	}
-	if (count)
-		write_u8(out, (uint8_t)alphabet[bits << (6 - count) & 63]);
 }
 
 static bool read_position(struct reader *r, struct cursor_position *p)
@@ -65,31 +34,32 @@ static bool read_position(struct reader *r, struct cursor_position *p)
 	return false;
 }
 
-static bool read_positions(struct cursor *c, const struct buffer *bytes)
+static bool read_positions(struct cursor *c, struct span bytes)
 {
 	struct reader r;
-	if (bytes->used < CHECKSUM_SIZE)
+	if (bytes.size < CHECKSUM_SIZE)
 		return false;
-	const size_t size = bytes->used - CHECKSUM_SIZE;
-	for (reader_init(&r, bytes->data, size); r.left; c->count++) {
+	const size_t size = bytes.size - CHECKSUM_SIZE;
+	for (reader_init(&r, bytes.data, size); r.left; c->count++) {
 		struct cursor_position *p = &c->at[c->count];
 		if (c->count == CURSOR_LOGS_MAX || !read_position(&r, p)
 		    || (c->count && memcmp(p[-1].tag, p->tag, CURSOR_TAG_SIZE) >= 0))
 			return false;
 	}
-	return get_u32(bytes->data + size) == checksum(bytes->data, size);
+	return get_u32(bytes.data + size) == checksum(bytes.data, size);
 }
 
 int cursor_parse(struct cursor *c, const char *text, struct fault *f)
 {
-	struct buffer bytes;
 	c->count = 0;
 	if (!strcmp(text, CURSOR_START))
 		return 0;
-	buffer_init(&bytes, CURSOR_TEXT_MAX);
-	const bool is_valid = !strncmp(text, PREFIX, strlen(PREFIX))
-			      && decode(text + strlen(PREFIX), &bytes) && read_positions(c, &bytes);
-	buffer_clear(&bytes);
+	uint8_t *bytes = malloc(CURSOR_TEXT_MAX);
+	const long size = strncmp(text, PREFIX, strlen(PREFIX)) == 0
+				  ? base64_url_read(bytes, CURSOR_TEXT_MAX, text + strlen(PREFIX))
+				  : -1;
+	const bool is_valid = size >= 0 && read_positions(c, (struct span){ bytes, (size_t)size });
+	free(bytes);
 	return is_valid ? 0
 			: fault_set(
 				  f, FAULT_USAGE,
@@ -111,8 +81,7 @@ void cursor_write(const struct cursor *c, struct buffer *out)
 	}
 	write_u32(&bytes, checksum(bytes.data, bytes.used));
 	write_format(out, PREFIX);
-	encode(&bytes, out);
-	write_u8(out, '\0');
+	base64_url_write(out, (struct span){ bytes.data, bytes.used });
 	out->failed |= bytes.failed;
 	buffer_clear(&bytes);
 }

@@ -427,13 +427,10 @@ static void encode_field(const struct gossip *g, const struct field *field, stru
 }
 
 /* All lists share one allocation, m->seen. The last three are omitted if they have only zeros. */
-static int encode_summary(const struct gossip *g, Trac__Summary *m, struct fault *f)
+static void encode_summary(const struct gossip *g, Trac__Summary *m)
 {
 	const size_t count = g->summary.count;
 	m->seen = calloc(count + 1, 5 * sizeof *m->seen + LOG_ID_SIZE);
-	if (!m->seen)
-		return fault_set(f, FAULT_FULL, "not enough memory for a summary of %zu logs",
-				 count);
 	m->held = m->seen + count;
 	m->vouched = m->held + count;
 	m->mark = m->vouched + count;
@@ -453,7 +450,6 @@ static int encode_summary(const struct gossip *g, Trac__Summary *m, struct fault
 		m->n_mark = item->mark ? count : m->n_mark;
 		m->n_forked = item->forked ? count : m->n_forked;
 	}
-	return 0;
 }
 
 int gossip_pack(const struct gossip *g, struct buffer *b, struct fault *f)
@@ -465,8 +461,8 @@ int gossip_pack(const struct gossip *g, struct buffer *b, struct fault *f)
 	protobuf_c_message_init(describe_type(g->type)->descriptor, &e.body);
 	for (const struct field *field = schema[g->type].fields; field->tag; field++)
 		encode_field(g, field, &e);
-	if (g->type == GOSSIP_SUMMARY && encode_summary(g, &e.body.summary, f) < 0)
-		return -1;
+	if (g->type == GOSSIP_SUMMARY)
+		encode_summary(g, &e.body.summary);
 	if (g->type == GOSSIP_ANSWER)
 		e.body.answer.has_signature = g->answer.body.size > 0 && g->answer.offset == 0;
 	m.body_case = (Trac__Gossip__BodyCase)g->type;
@@ -506,8 +502,6 @@ static int decode_list(struct gossip_box *box, const struct field *field,
 	if (check_length(name, count, 0, field->max, f) < 0)
 		return -1;
 	struct lists *lists = box->memory = box->memory ? box->memory : malloc(sizeof *lists);
-	if (!lists)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	for (size_t i = 0; i < count; i++) {
 		const char *const what = FAULT_WORDS("a hash of a proof");
 		if (field->type == ENTRIES)
@@ -564,9 +558,6 @@ static int decode_summary(struct gossip_box *box, const Trac__Summary *m, struct
 	    || check_length("forked", m->n_forked, m->n_forked ? count : 0, count, f) < 0)
 		return -1;
 	struct log_size *item = box->memory = calloc(count + 1, sizeof *item);
-	if (!item)
-		return fault_set(f, FAULT_FULL, "not enough memory for a summary of %zu logs",
-				 count);
 	for (size_t i = 0; i < count; i++) {
 		memcpy(item[i].log.b, m->log.data + i * LOG_ID_SIZE, LOG_ID_SIZE);
 		item[i].seen = m->seen[i];

@@ -53,9 +53,10 @@ static inline void *task_alloc(const struct task *t, const struct frame *w, size
 	t->arena->budget += ARENA_GAP; /* A sanitized build must accept the same messages. */
 	void *at = arena_alloc(t->arena, size);
 	if (!at)
-		fault_set(t->f, FAULT_INPUT, "%s: cannot allocate more than %zu bytes of memory to "
-			  "read a message of %zu bytes", w->type->short_name,
-			  (size_t)UNPACK_BUDGET(t->size), t->size);
+		fault_set(t->f, FAULT_INPUT,
+			  "%s: it takes more than the limit of %zu bytes to "
+			  "read a message of %zu bytes",
+			  w->type->short_name, (size_t)UNPACK_BUDGET(t->size), t->size);
 	return at;
 }
 
@@ -350,11 +351,6 @@ void *unpack(const ProtobufCMessageDescriptor *type, struct span bytes,
 	size_t block = type->sizeof_message + contents + 512;
 	struct task t = { .flags = flags, .size = bytes.size, .f = f };
 	t.arena = arena_create(block, UNPACK_BUDGET(bytes.size));
-	if (!t.arena) {
-		fault_set(f, FAULT_INPUT, "not enough memory for %s of %zu bytes",
-			  type->short_name, bytes.size);
-		return NULL;
-	}
 	void *message = unpack_message(&t, type, bytes, 1);
 	if (!message) {
 		arena_destroy(t.arena);

@@ -61,7 +61,6 @@ struct cell_change {
 struct tally {
 	unsigned count, room;
 	struct cell_change *change; /* owned */
-	bool failed;                /* no memory */
 };
 
 void tally_clear(struct tally *a);

@@ -59,8 +59,6 @@ int figures_sum(struct txn *t, const struct figures_query *q, const struct tally
 static struct figure_sum *create_sum(const struct evaluation *e, const struct indicator_query *q)
 {
 	struct figure_sum *sum = figure_sum_create(q->by, q->by_count);
-	if (!sum)
-		return NULL;
 	figure_sum_frame(sum, &e->frame);
 	for (unsigned i = 0; i < q->figure_count; i++)
 		figure_sum_ask(sum, q->figure[i]);
@@ -170,15 +168,12 @@ int counters_evaluate(const struct counters_source *s, const struct indicator_qu
 	contest_visit_open(s->logs, s->registry, add_fork,
 			   &(struct fork_reading){ s->snapshot, &out->backlog });
 	out->sum = create_sum(out, q);
-	if (out->sum)
-		read_sum_and_backlog(s, out);
+	read_sum_and_backlog(s, out);
 	struct indicator_query total;
-	const bool needs_total = out->sum && evaluation_needs_total(out, &total);
+	const bool needs_total = evaluation_needs_total(out, &total);
 	out->total = needs_total ? create_sum(out, &total) : NULL;
 	if (out->total)
 		figures_sum(s->counters, &total.cells, s->changes, out->total);
-	if (!out->sum || (needs_total && !out->total))
-		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	if (txn_failed(s->counters) || txn_failed(s->logs))
 		return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
 	return evaluation_finish(out, f);

@@ -124,7 +124,8 @@ void last_events_read(struct txn *t, struct last_events *out)
 	walk_begin(&w, t, TABLE_DEVICES, ROW_PREFIX(ROW_LAST_EVENT));
 	bool has_row = walk_next(&w, &key, &row);
 	log_list_begin(&l, t);
-	while (log_list_next(&l) && ARRAY_MORE(out->end, out->count, out->room)) {
+	while (log_list_next(&l)) {
+		ARRAY_MORE(out->end, out->count, out->room);
 		while (has_row && (key.size != 4 || get_u24(key.data + 1) < l.log))
 			has_row = walk_next(&w, &key, &row);
 		const bool is_noted = has_row && get_u24(key.data + 1) == l.log;

@@ -46,8 +46,8 @@ static bool decode(struct span value, struct summary *row)
 	reader_init(&r, value.data, value.size);
 	row->has_overflowed = value.size == 0;
 	for (row->count = 0; r.left > 0 && !r.failed; row->count++) {
-		if (row->count == row->room && !ARRAY_MORE(row->term, row->count, row->room))
-			return false;
+		if (row->count == row->room)
+			ARRAY_MORE(row->term, row->count, row->room);
 		row->term[row->count].key = value_varint(&r, VARINT_SIZE_MAX);
 		row->term[row->count].count = value_varint(&r, VARINT_SIZE_MAX);
 	}
@@ -91,15 +91,15 @@ static struct summary *find(struct summaries *s, struct txn *t, const struct con
 		if (span_equal(key_of(&s->row[i]), key_of(&row)))
 			return &s->row[i];
 	}
-	if (!ARRAY_MORE(s->row, s->count, s->room) || hashtable_add(&s->by_key, hash) < 0)
-		return NULL;
+	ARRAY_MORE(s->row, s->count, s->room);
+	hashtable_add(&s->by_key, hash);
 	if (t && txn_get(t, TABLE_DEVICES, key_of(&row), &value))
 		s->failed |= !decode(value, &row);
 	s->row[s->count] = row;
 	return &s->row[s->count++];
 }
 
-static bool add_term(struct summary *row, struct term term)
+static void add_term(struct summary *row, struct term term)
 {
 	unsigned low = 0, high = row->count;
 	while (low < high) {
@@ -113,13 +113,11 @@ static bool add_term(struct summary *row, struct term term)
 		row->term[low].count += term.count;
 	} else if (row->count >= TERMS_MAX) {
 		row->has_overflowed = true;
-	} else if (ARRAY_MORE(row->term, row->count, row->room)) {
+	} else {
+		ARRAY_MORE(row->term, row->count, row->room);
 		memmove(&row->term[low + 1], &row->term[low], (row->count++ - low) * sizeof term);
 		row->term[low] = term;
-	} else {
-		return false;
 	}
-	return true;
 }
 
 void summaries_add(struct summaries *s, struct txn *t, const struct contribution *change,
@@ -127,10 +125,9 @@ void summaries_add(struct summaries *s, struct txn *t, const struct contribution
 {
 	struct term term[CELL_TERMS_MAX];
 	struct summary *row = find(s, t, change);
-	const unsigned count = row && !row->has_overflowed ? cell_terms(change, presence, term) : 0;
-	s->failed |= !row;
+	const unsigned count = !row->has_overflowed ? cell_terms(change, presence, term) : 0;
 	for (unsigned i = 0; i < count; i++)
-		s->failed |= !add_term(row, term[i]);
+		add_term(row, term[i]);
 }
 
 static void clear(struct summaries *s)

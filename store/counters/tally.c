@@ -137,10 +137,7 @@ void tally_clear(struct tally *a)
 
 static struct cell_change *tally_more(struct tally *a, int sign)
 {
-	if (!ARRAY_MORE(a->change, a->count, a->room)) {
-		a->failed = true;
-		return NULL;
-	}
+	ARRAY_MORE(a->change, a->count, a->room);
 	a->change[a->count].sign = sign;
 	return &a->change[a->count++];
 }
@@ -148,8 +145,6 @@ static struct cell_change *tally_more(struct tally *a, int sign)
 void tally_add(struct tally *a, const struct contribution *c, struct position at, int sign)
 {
 	struct cell_change *to = tally_more(a, sign);
-	if (!to)
-		return;
 	cell_write(c, to);
 	to->at = at;
 }
@@ -165,8 +160,6 @@ bool tally_read(struct tally *a, struct span row, int sign)
 		if (!at || length < CELL_FIXED || length > CELL_KEY_MAX)
 			return false;
 		struct cell_change *to = tally_more(a, sign);
-		if (!to)
-			return false;
 		to->size = length;
 		memcpy(to->key, key, length);
 		to->at = (struct position){ get_u24(at), get_u40(at + 3) };

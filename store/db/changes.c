@@ -28,8 +28,7 @@ struct changes {
 struct changes *changes_create(void)
 {
 	struct changes *d = calloc(1, sizeof *d);
-	if (d)
-		buffer_init(&d->bytes, BYTES_MAX);
+	buffer_init(&d->bytes, BYTES_MAX);
 	return d;
 }
 
@@ -79,9 +78,8 @@ bool changes_get(const struct changes *d, enum table table, struct span key, str
 static struct row_change *add(struct changes *d, enum table table, struct span key)
 {
 	struct row_change *c;
-	if (!ARRAY_MORE(d->change, d->count, d->room) ||
-	    hashtable_add(&d->by_key, key_hash(table, key)) < 0)
-		return NULL;
+	ARRAY_MORE(d->change, d->count, d->room);
+	hashtable_add(&d->by_key, key_hash(table, key));
 	c = &d->change[d->count++];
 	*c = (struct row_change){ .table = table, .key = d->bytes.used, .key_size = key.size };
 	write_bytes(&d->bytes, key.data, key.size);

@@ -44,7 +44,7 @@ struct pages {
 
 void page_tree_read(struct page_tree *t, const uint8_t *from);
 /* Sets the `seen` bits of the free pages, and of the pages that list them. Returns false if that
- * list is damaged, or memory is short. */
+ * list is damaged. */
 bool pages_mark_free(struct pages *p);
 
 static inline uint16_t le16(const uint8_t *from)

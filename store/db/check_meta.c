@@ -106,14 +106,12 @@ static int metas_read(const struct pages *p, struct meta m[2], struct fault *f)
 			 "continuously. Try again", p->path);
 }
 
-static int rows_of(struct pages *p, const struct meta *m, uint64_t *rows, struct fault *f)
+static void rows_of(struct pages *p, const struct meta *m, uint64_t *rows)
 {
 	struct pages_sum sum;
 	meta_take(p, m);
-	if (pages_check(p, &sum, f))
-		return -1;
+	pages_check(p, &sum);
 	*rows = sum.rows;
-	return 0;
 }
 
 /*
@@ -121,12 +119,12 @@ static int rows_of(struct pages *p, const struct meta *m, uint64_t *rows, struct
  * rows are lost, else the one that leads to more rows. That may be an older state, and rows of the
  * newer one may be on pages that it does not reach.
  */
-static int meta_any(struct pages *p, const struct meta m[2], struct fault *f)
+static void meta_any(struct pages *p, const struct meta m[2])
 {
 	unsigned newest = m[1].txnid > m[0].txnid;
 	uint64_t rows[2];
-	if (rows_of(p, &m[0], &rows[0], f) || rows_of(p, &m[1], &rows[1], f))
-		return -1;
+	rows_of(p, &m[0], &rows[0]);
+	rows_of(p, &m[1], &rows[1]);
 	uint64_t good = rows[newest], other = rows[!newest];
 	bool follow = metas_follow(m);
 	bool better = follow ? other / 2 > good : other > good;
@@ -136,7 +134,6 @@ static int meta_any(struct pages *p, const struct meta m[2], struct fault *f)
 		p->last = p->count - 1;
 	free(p->seen);      /* it was sized for another last page */
 	p->seen = NULL;
-	return 0;
 }
 
 /* True if the first or the second meta page confirms this page size. The second one begins where
@@ -225,8 +222,10 @@ static int meta_choose(struct pages *p, enum pages_state state, struct fault *f)
 	 * pages behind its former end */
 	if (metas_read(p, m, f) || file_map(p, f))
 		return -1;
-	if (state == PAGES_ANY)
-		return meta_any(p, m, f);
+	if (state == PAGES_ANY) {
+		meta_any(p, m);
+		return 0;
+	}
 	if (!m[0].sound || !m[1].sound || m[0].page_size != p->page_size ||
 	    m[1].page_size != p->page_size)
 		return not_ours(p, FAULT_WORDS("one of the two header pages of the database file "
@@ -243,15 +242,9 @@ static int meta_choose(struct pages *p, enum pages_state state, struct fault *f)
 struct pages *pages_open(const char *file, enum pages_state state, struct fault *f)
 {
 	struct pages *p = calloc(1, sizeof *p);
-	if (!p) {
-		fault_set(f, FAULT_LIMIT, "not enough memory to check %s", file);
-		return NULL;
-	}
 	p->fd = -1;
 	p->path = strdup(file);
-	if (!p->path || file_open(p, f) || meta_choose(p, state, f)) {
-		if (!p->path)
-			fault_set(f, FAULT_LIMIT, "not enough memory to check %s", file);
+	if (file_open(p, f) || meta_choose(p, state, f)) {
 		pages_close(p);
 		return NULL;
 	}

@@ -310,11 +310,10 @@ static bool check_free(void *ctx, struct span key, struct span value)
 	return true;
 }
 
-static int see_none(struct pages *p, struct fault *f)
+static void see_none(struct pages *p)
 {
 	free(p->seen);
 	p->seen = calloc(p->last / 8 + 1, 1);
-	return p->seen ? 0 : fault_set(f, FAULT_LIMIT, "not enough memory to check %s", p->path);
 }
 
 static uint64_t seen_count(const struct pages *p)
@@ -325,22 +324,21 @@ static uint64_t seen_count(const struct pages *p)
 	return count;
 }
 
-int pages_check(struct pages *p, struct pages_sum *out, struct fault *f)
+void pages_check(struct pages *p, struct pages_sum *out)
 {
 	struct visit main = { .pages = p, .name = "", .sum = out, .row = check_table,
 			      .said = &p->main };
 	struct visit spare = { .pages = p, .name = "free pages", .sum = out, .row = check_free,
 			       .said = &p->free };
 	*out = (struct pages_sum){ .bad = 0 };
-	if (see_none(p, f))
-		return -1;
+	see_none(p);
 	main.ctx = &main;
 	spare.ctx = &spare;
 	visit_tree(&main);
 	visit_tree(&spare);
 	out->used = seen_count(p) - out->free;
 	out->lost = p->last - 1 - out->used - out->free;
-	return see_none(p, f);
+	see_none(p);
 }
 
 bool pages_mark_free(struct pages *p)
@@ -348,8 +346,7 @@ bool pages_mark_free(struct pages *p)
 	struct pages_sum sum = { .bad = 0 };
 	struct visit v = { .pages = p, .name = "free pages", .sum = &sum, .row = check_free,
 			   .ctx = &v, .said = &p->free };
-	if (see_none(p, &sum.first))
-		return false;
+	see_none(p);
 	visit_tree(&v);
 	return sum.bad == 0;
 }
@@ -380,8 +377,8 @@ int pages_rows(struct pages *p, const char *table, page_row *row, void *ctx, boo
 	struct visit v = { .pages = p, .name = "", .row = find_table, .ctx = &g,
 			   .said = &p->main };
 	*whole = false;
-	if (!p->seen && see_none(p, f))
-		return -1;
+	if (!p->seen)
+		see_none(p);
 	if (p->main.root <= p->last)
 		p->seen[p->main.root / 8] &= (uint8_t)~(1u << p->main.root % 8);
 	if (p->main.depth >= 1 && p->main.depth <= DEPTH_MAX)
@@ -400,8 +397,8 @@ int pages_orphans(struct pages *p, page_row *row, void *ctx, struct fault *f)
 {
 	static const struct page_tree none = { .root = TREE_NONE };
 	struct visit v = { .pages = p, .name = "", .row = row, .ctx = ctx, .said = &none };
-	if (!p->seen && see_none(p, f))
-		return -1;
+	if (!p->seen)
+		see_none(p);
 	for (uint64_t i = 2; i <= p->last && i < p->count && !v.stopped; i++) {
 		const uint8_t *page = page_at(p, i);
 

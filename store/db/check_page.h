@@ -34,13 +34,13 @@ struct pages_sum {
 	uint64_t rows;
 	struct fault first;                  /* the first difference, if any */
 };
-/* Checks every page, every row and the lists of free pages. -1: no memory. */
-int pages_check(struct pages *p, struct pages_sum *out, struct fault *f);
+/* Checks every page, every row and the lists of free pages. */
+void pages_check(struct pages *p, struct pages_sum *out);
 
 /* Callback for a row. Both spans are borrowed until pages_close(). Return false to stop. */
 typedef bool page_row(void *ctx, struct span key, struct span value);
 /* Reads the rows of a table on all pages that can be reached. Damaged pages are skipped, so rows
- * may be out of order. *whole is set to whether no row is missing. -1: no memory, or stopped. */
+ * may be out of order. *whole is set to whether no row is missing. -1: stopped. */
 int pages_rows(struct pages *p, const char *table, page_row *row, void *ctx, bool *whole,
 	       struct fault *f);
 /* Reads the rows on pages that no table leads to. Call it after pages_rows() for all tables of

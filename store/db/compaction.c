@@ -103,10 +103,8 @@ static void convert_large_value(struct compaction *c, uint8_t *reference, uint64
 	convert_reference(c, reference, 8, 1 + further);
 	if (c->fd >= 0)
 		return;
-	if (ARRAY_MORE(c->value_end, c->end_count, c->end_room))
-		c->value_end[c->end_count++] = end;
-	else
-		c->is_doubtful = true;
+	ARRAY_MORE(c->value_end, c->end_count, c->end_room);
+	c->value_end[c->end_count++] = end;
 }
 
 /* `room` is the number of bytes from the node to the end of its page. */

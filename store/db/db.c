@@ -156,12 +156,9 @@ static struct store *open_here(const char *dir, enum store_open mode, struct fau
 	if (store_check_library(f) < 0)
 		return NULL;
 	struct store *s = calloc(1, sizeof *s);
-	if (!s)
-		fault_set(f, FAULT_LIMIT, "database %s: not enough memory", dir);
-	else
-		s->locks = -1;
-	if (!s || (mode >= STORE_FILE ? place_file(&s->place, dir, f) :
-		   place_claim(&s->place, dir, write, f))) {
+	s->locks = -1;
+	if ((mode >= STORE_FILE ? place_file(&s->place, dir, f)
+				: place_claim(&s->place, dir, write, f))) {
 		free(s);
 		return NULL;
 	}

@@ -54,8 +54,7 @@ int db_first_pages(const struct store *s, struct fault *f)
 static int pages_doubt(struct store *s, struct pages *p, struct fault *f)
 {
 	struct pages_sum sum;
-	if (pages_check(p, &sum, f))
-		return -1;
+	pages_check(p, &sum);
 	s->lost = sum.lost;
 	if (sum.bad == 0)
 		return 0;

@@ -55,7 +55,7 @@ static int locks_fill(int fd, size_t size)
 {
 	uint8_t *zeros = calloc(1, size);
 	int flags = 0;
-	if (!zeros || ftruncate(fd, 0) || ioctl(fd, FS_IOC_GETFLAGS, &flags)) {
+	if (ftruncate(fd, 0) || ioctl(fd, FS_IOC_GETFLAGS, &flags)) {
 		free(zeros);
 		return -1;
 	}

@@ -13,8 +13,6 @@ struct tail_group *tail_group_create(const struct span *entry, unsigned count)
 	for (unsigned i = 0; i < count; i++)
 		size += entry[i].size;
 	struct tail_group *g = malloc(size);
-	if (!g)
-		return NULL;
 	*g = (struct tail_group){ .users = 1, .count = count };
 	uint8_t *to = (uint8_t *)(g->entry + count);
 	for (unsigned i = 0; i < count; to += entry[i++].size)

@@ -23,8 +23,8 @@ struct tail_group {
 	struct span entry[];
 };
 
-/* Copies entries into a new group, whose other members the caller sets. Returns NULL if memory is
- * short. Either add the group to a store, or free() it. */
+/* Copies entries into a new group, whose other members the caller sets. Either add the group to a
+ * store, or free() it. */
 struct tail_group *tail_group_create(const struct span *entry, unsigned count);
 void store_add_to_tail(struct store *s, struct tail_group *g);
 bool store_has_tail(const struct store *s);

@@ -53,9 +53,7 @@ static int tell_device(struct counting *w, struct span row)
 		return -1;
 	if (w->to->whole && find_kept(w, &kept)) {
 		w->tally.count = 0;
-		if (count_device_of(w->to->figures, w->txn, w->to->whole, kept, &w->tally,
-				    &w->fault) < 0)
-			return -1;
+		count_device_of(w->to->figures, w->txn, w->to->whole, kept, &w->tally);
 		told = WORK_OF_FOLD;
 	}
 	for (unsigned i = 0; i < w->tally.count; i++) {
@@ -110,20 +108,18 @@ int figures_counted(struct txn *t, const struct figures_query *q, const struct f
 			 "'trac store repair'");
 }
 
-int figures_counted_at(struct txn *t, const struct figures_query *q, const struct figure *g,
-		       int64_t today, struct position at, const struct counted_sink *to,
-		       struct fault *f)
+void figures_counted_at(struct txn *t, const struct figures_query *q, const struct figure *g,
+			int64_t today, struct position at, const struct counted_sink *to)
 {
 	struct tally tally = { 0 };
 	struct contribution c;
 	uint64_t value;
-	const int rc = count_device_of(to->figures, t, to->whole, at, &tally, f);
-	for (unsigned i = 0; rc > 0 && i < tally.count; i++) {
+	count_device_of(to->figures, t, to->whole, at, &tally);
+	for (unsigned i = 0; i < tally.count; i++) {
 		const struct cell_change *one = &tally.change[i];
 		if (one->at.log == at.log && one->at.index == at.index && change_read(one, &c) &&
 		    figures_asked(q, &c) && figure_counts(g, &c, today, &value))
 			to->tell(to->ctx, &c, at, value);
 	}
 	tally_clear(&tally);
-	return rc < 0 ? -1 : 0;
 }

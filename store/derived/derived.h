@@ -118,9 +118,8 @@ int figures_counted(struct txn *t, const struct figures_query *q, const struct f
 		    int64_t today, unsigned most, struct counted_place *from,
 		    const struct counted_sink *to, struct fault *f);
 /* Lists the contributions of one event. The sink must have `figures` and `whole`. */
-int figures_counted_at(struct txn *t, const struct figures_query *q, const struct figure *g,
-		       int64_t today, struct position at, const struct counted_sink *to,
-		       struct fault *f);
+void figures_counted_at(struct txn *t, const struct figures_query *q, const struct figure *g,
+			int64_t today, struct position at, const struct counted_sink *to);
 
 /*
  * --- private details ---
@@ -133,9 +132,8 @@ int figures_counted_at(struct txn *t, const struct figures_query *q, const struc
 /* Visits the contributions of events by the rules `whole` with the sign 1, and by those of the
  * store with -1. All entries must be counted. */
 typedef void figures_differ(void *ctx, const struct contribution *c, int sign);
-int figures_compare(struct figures *g, struct txn *t, const struct figures_rules *whole,
-		    const struct position *at, unsigned count, figures_differ *differ, void *ctx,
-		    struct fault *f);
+void figures_compare(struct figures *g, struct txn *t, const struct figures_rules *whole,
+		     const struct position *at, unsigned count, figures_differ *differ, void *ctx);
 #define KEPT_BLOCK_SHIFT 8 /* A block has 256 entries. */
 /* Visits the blocks of a log that have a stamp, which is never 0. Numbers of blocks ascend, also
  * from one log to the next. */

@@ -36,9 +36,10 @@ void pass_forget(struct pass *p)
 	p->fresh = 0;
 }
 
-static int done_add(struct pass *p, struct position at)
+static void done_add(struct pass *p, struct position at)
 {
-	return is_fresh(p, at) ? 0 : hashtable_add(&p->done, position_hash(at));
+	if (!is_fresh(p, at))
+		hashtable_add(&p->done, position_hash(at));
 }
 
 static void done_check(struct pass *p, struct txn *t)
@@ -71,21 +72,20 @@ static bool has_events(const struct lookup_result *c)
 }
 
 /* Finds all events of the device of that event, which it takes. */
-static int find_device(struct pass *p, struct txn *t, struct position at, Trac__Event *e,
-		       struct fault *f)
+static void find_device(struct pass *p, struct txn *t, struct position at, Trac__Event *e)
 {
 	const struct lookup_query q = { at, e, stop_at_large, t };
-	if (lookup_run(p->lookup, p->index, t, &q, &p->closure, f) < 0)
-		return -1;
+	lookup_run(p->lookup, p->index, t, &q, &p->closure);
 	p->work += 1 + p->closure.reads;
-	return 0;
 }
 
-/* Returns 1, 0 if no event is there any more, or -1. */
-static int find_stored(struct pass *p, struct txn *t, struct position at, struct fault *f)
+/* Returns whether an event is still there. */
+static bool find_stored(struct pass *p, struct txn *t, struct position at)
 {
 	Trac__Event *e = event_at(t, at);
-	return !e ? 0 : find_device(p, t, at, e, f) < 0 ? -1 : 1;
+	if (e)
+		find_device(p, t, at, e);
+	return e != NULL;
 }
 
 static void forget_phones(struct pass *p)
@@ -94,7 +94,7 @@ static void forget_phones(struct pass *p)
 	*p->divided = '\0';
 }
 
-static int mark_done(struct pass *p, struct txn *t, struct fault *f)
+static void mark_done(struct pass *p, struct txn *t)
 {
 	for (unsigned i = 0; i < p->closure.own_count; i++) {
 		const struct lookup_event *d = &p->closure.event[i];
@@ -102,10 +102,9 @@ static int mark_done(struct pass *p, struct txn *t, struct fault *f)
 		if (d->event->body_case == TRAC__EVENT__BODY_CORRECTED && lookup_terms_exist(t))
 			continue;
 		/* a device that was cut may be complete when found from another event */
-		if (!d->is_context && !p->closure.limit && done_add(p, d->at))
-			return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
+		if (!d->is_context && !p->closure.limit)
+			done_add(p, d->at);
 	}
-	return 0;
 }
 
 /* --- phones that share a serial number --- */
@@ -122,17 +121,17 @@ static int divide_phones(struct pass *p, struct txn *t, struct fault *f)
 	struct found old;
 	snprintf(p->divided, sizeof p->divided, "%s", p->closure.identifiers.shared_serial);
 	int rc = lookup_phones(p->lookup, p->index, t, p->divided, is_counted, p, &old);
-	if (rc < 0)
-		fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
 	if (rc == 0) {
 		rc = device_forget_value(p->index, t, p->divided, &p->summaries, f);
 		p->fresh = p->done.count;
 	}
 	for (unsigned i = 0; rc >= 0 && i < old.count; i++) {
-		rc = is_fresh(p, old.at[i]) ? 0 : find_stored(p, t, old.at[i], f);
-		if (rc > 0)
-			rc = device_count(&p->closure, p->index, t, p->rules, &p->summaries, f)
-				     ? -1 : mark_done(p, t, f);
+		rc = is_fresh(p, old.at[i]) ? 0 : find_stored(p, t, old.at[i]);
+		if (rc > 0) {
+			rc = device_count(&p->closure, p->index, t, p->rules, &p->summaries, f);
+			if (rc == 0)
+				mark_done(p, t);
+		}
 	}
 	free(old.at);
 	return rc < 0 ? -1 : 0;
@@ -142,12 +141,13 @@ static int divide_phones(struct pass *p, struct txn *t, struct fault *f)
 static int count_closure(struct pass *p, struct txn *t, struct position at, Trac__Event *e,
 			 struct fault *f)
 {
-	if (find_device(p, t, at, e, f) < 0)
-		return -1;
+	find_device(p, t, at, e);
 	const char *shared = p->closure.identifiers.shared_serial;
-	if (shared && strcmp(shared, p->divided) != 0
-	    && (divide_phones(p, t, f) < 0 || find_device(p, t, at, event_at(t, at), f) < 0))
-		return -1;
+	if (shared && strcmp(shared, p->divided) != 0) {
+		if (divide_phones(p, t, f) < 0)
+			return -1;
+		find_device(p, t, at, event_at(t, at));
+	}
 	if (!p->closure.limit && !has_events(&p->closure))
 		return 0;
 	return device_count(&p->closure, p->index, t, p->rules, &p->summaries, f);
@@ -164,15 +164,13 @@ struct neighbours {
 	} *event;                  /* owned; sorted */
 };
 
-static int neighbours_find(struct neighbours *n, const struct lookup_result *c)
+static void neighbours_find(struct neighbours *n, const struct lookup_result *c)
 {
 	unsigned own = c->own_count;
 	*n = (struct neighbours){ 0 };
 	if (c->limit || c->count == own)
-		return 0;
+		return;
 	n->event = calloc(c->count - own, sizeof *n->event);
-	if (!n->event)
-		return -1;
 	for (unsigned i = own; i < c->count; i++) {
 		const Trac__Event *e = c->event[i].event;
 		if (c->event[i].is_context)
@@ -183,7 +181,6 @@ static int neighbours_find(struct neighbours *n, const struct lookup_result *c)
 					 || e->body_case == TRAC__EVENT__BODY_CORRECTED);
 	}
 	qsort(n->event, n->count, sizeof *n->event, position_compare);
-	return 0;
 }
 
 static void neighbours_mark(struct neighbours *n, const struct lookup_result *c)
@@ -222,11 +219,11 @@ static int count_device(struct pass *p, struct txn *t, struct position at, Trac_
 			struct fault *f)
 {
 	struct neighbours n;
-	if (count_closure(p, t, at, e, f) || mark_done(p, t, f))
+	if (count_closure(p, t, at, e, f))
 		return -1;
+	mark_done(p, t);
 	p->has_met_large |= p->closure.limit != LOOKUP_COMPLETE;
-	if (neighbours_find(&n, &p->closure))
-		return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
+	neighbours_find(&n, &p->closure);
 	int rc = neighbours_count(p, t, &n, f);
 	free(n.event);
 	return rc;
@@ -293,12 +290,12 @@ int pass_count_entry(struct pass *p, struct txn *t, struct position at, struct f
 	return count_event(p, t, at, entry, f);
 }
 
-int pass_find_device(struct pass *p, struct txn *t, struct position at, struct fault *f)
+bool pass_find_device(struct pass *p, struct txn *t, struct position at)
 {
 	forget_phones(p);
-	const int found = find_stored(p, t, at, f);
+	const bool is_found = find_stored(p, t, at);
 	p->work = 0;
-	return found > 0 && p->closure.limit ? 0 : found;
+	return is_found && !p->closure.limit;
 }
 
 /* --- logs --- */

@@ -43,8 +43,8 @@ void pass_begin(struct pass *p, struct txn *t);
 int pass_count_entry(struct pass *p, struct txn *t, struct position at, struct fault *f);
 /* Returns the cost of the last entry. */
 unsigned pass_take_work(struct pass *p);
-/* Finds the events of a device, in p->closure. Returns 1, 0 if it is gone or too large, or -1. */
-int pass_find_device(struct pass *p, struct txn *t, struct position at, struct fault *f);
+/* Finds the events of a device, in p->closure. Returns false if it is gone or too large. */
+bool pass_find_device(struct pass *p, struct txn *t, struct position at);
 
 /* --- derived.c: the state of the first thread --- */
 
@@ -119,9 +119,9 @@ void kept_note_device(struct txn *t, const struct lookup_result *c, struct span 
 /* The same for contributions that are removed although not all events of the device are known. */
 void kept_note_removed(struct txn *t, const struct tally *removed);
 /* Adds to `out` what the device of that event counts for by other rules, and leaves its events in
- * g->pass.closure. Writes nothing. Returns 1, 0 if the device does not count, or -1. */
-int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
-		    struct position at, struct tally *out, struct fault *f);
+ * g->pass.closure. Writes nothing. Returns false if the device does not count. */
+bool count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
+		     struct position at, struct tally *out);
 
 /*
  * --- device.c ---
@@ -162,22 +162,21 @@ struct paths {
 	uint8_t (*key)[DEVICE_KEY];     /* owned */
 };
 
-/* The ways that lead to a device; -1: no memory. */
-int paths_of(struct paths *p, const struct lookup_result *c);
+/* The ways that lead to a device; */
+void paths_of(struct paths *p, const struct lookup_result *c);
 /*
  * The ways that the store has to this device or to earlier parts of it, and the keys of those
- * parts. Of a device that was cut, they are looked for at all events with its identifiers. -1: no
- * memory.
+ * parts. Of a device that was cut, they are looked for at all events with its identifiers.
  */
-int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c,
-		 struct index *x, struct txn *t);
+void paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c,
+		  struct index *x, struct txn *t);
 /* The same for the ways at all events that have an identifier with this value. */
-int paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
-		   const char *value);
+void paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
+		    const char *value);
 /* The same for the way at one event, if there is one. */
-int paths_at(struct paths *ways, struct paths *parts, struct txn *t, struct position at);
+void paths_at(struct paths *ways, struct paths *parts, struct txn *t, struct position at);
 /* The same for all ways from that entry on, in its log. */
-int paths_behind(struct paths *ways, struct paths *parts, struct txn *t, struct position from);
+void paths_behind(struct paths *ways, struct paths *parts, struct txn *t, struct position from);
 bool paths_equal(const struct paths *a, const struct paths *b);
 void paths_clear(struct paths *p);
 

@@ -76,53 +76,48 @@ void kept_blocks(struct txn *t, uint32_t log, kept_visit *visit, void *ctx)
 
 /* --- differences --- */
 
-int count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
-		    struct position at, struct tally *out, struct fault *f)
+bool count_device_of(struct figures *g, struct txn *t, const struct figures_rules *rules,
+		     struct position at, struct tally *out)
 {
-	const int found = pass_find_device(&g->pass, t, at, f);
-	if (found <= 0)
-		return found;
-	return device_contribute(&g->pass.closure, t, rules, out, f) < 0 ? -1 : 1;
+	if (!pass_find_device(&g->pass, t, at))
+		return false;
+	device_contribute(&g->pass.closure, t, rules, out);
+	return true;
 }
 
 /* Visits what one event of the closure counts for by these rules. */
-static int tell_event(const struct lookup_result *closure, struct txn *t,
-		      const struct figures_rules *rules, struct position at, figures_differ *differ,
-		      void *ctx, int sign, struct fault *f)
+static void tell_event(const struct lookup_result *closure, struct txn *t,
+		       const struct figures_rules *rules, struct position at,
+		       figures_differ *differ, void *ctx, int sign)
 {
 	struct tally tally = { 0 };
 	struct contribution c;
-	const int rc = device_contribute(closure, t, rules, &tally, f);
-	for (unsigned i = 0; rc == 0 && i < tally.count; i++) {
+	device_contribute(closure, t, rules, &tally);
+	for (unsigned i = 0; i < tally.count; i++) {
 		if (position_compare(&tally.change[i].at, &at) == 0
 		    && change_read(&tally.change[i], &c))
 			differ(ctx, &c, sign);
 	}
 	tally_clear(&tally);
-	return rc;
 }
 
-int figures_compare(struct figures *g, struct txn *t, const struct figures_rules *whole,
-		    const struct position *at, unsigned count, figures_differ *differ, void *ctx,
-		    struct fault *f)
+void figures_compare(struct figures *g, struct txn *t, const struct figures_rules *whole,
+		     const struct position *at, unsigned count, figures_differ *differ, void *ctx)
 {
 	const struct lookup_result *closure = &g->pass.closure;
 	for (unsigned i = 0; i < count; i++) {
-		const int found = pass_find_device(&g->pass, t, at[i], f);
-		if (found == 0)
+		if (!pass_find_device(&g->pass, t, at[i]))
 			continue;
-		if (found < 0 || tell_event(closure, t, whole, at[i], differ, ctx, 1, f) < 0
-		    || tell_event(closure, t, &g->rules, at[i], differ, ctx, -1, f) < 0)
-			return -1;
+		tell_event(closure, t, whole, at[i], differ, ctx, 1);
+		tell_event(closure, t, &g->rules, at[i], differ, ctx, -1);
 	}
-	return 0;
 }
 
 unsigned kept_siblings(struct figures *g, struct txn *t, struct position at, struct position *out,
 		       unsigned max)
 {
 	unsigned count = 0;
-	if (pass_find_device(&g->pass, t, at, &(struct fault){ 0 }) <= 0)
+	if (!pass_find_device(&g->pass, t, at))
 		return 0;
 	for (unsigned i = 0; i < g->pass.closure.own_count && count < max; i++) {
 		const struct lookup_event *e = &g->pass.closure.event[i];
@@ -137,18 +132,15 @@ int figures_private_difference(struct figures *g, struct txn *t, const struct fi
 			       struct position at, struct tally *out, struct fault *f)
 {
 	struct tally device = { 0 };
-	int rc = count_device_of(g, t, whole, at, &device, f);
-	if (rc > 0)
-		rc = device_subtract_stored(&g->pass.closure, g->index, t, &device, f);
+	if (!count_device_of(g, t, whole, at, &device))
+		return 0;
+	const int rc = device_subtract_stored(&g->pass.closure, g->index, t, &device, f);
 	for (unsigned i = 0; rc == 0 && i < device.count; i++) {
 		if (position_compare(&device.change[i].at, &at) != 0)
 			continue;
-		if (ARRAY_MORE(out->change, out->count, out->room))
-			out->change[out->count++] = device.change[i];
-		else
-			out->failed = true;
+		ARRAY_MORE(out->change, out->count, out->room);
+		out->change[out->count++] = device.change[i];
 	}
-	out->failed |= device.failed;
 	tally_clear(&device);
 	return rc;
 }

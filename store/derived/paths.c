@@ -9,12 +9,10 @@
 
 /* --- lists --- */
 
-static int paths_add(struct paths *p, const uint8_t key[DEVICE_KEY])
+static void paths_add(struct paths *p, const uint8_t key[DEVICE_KEY])
 {
-	if (!ARRAY_MORE(p->key, p->count, p->room))
-		return -1;
+	ARRAY_MORE(p->key, p->count, p->room);
 	memcpy(p->key[p->count++], key, DEVICE_KEY);
-	return 0;
 }
 
 static int key_compare(const void *a, const void *b)
@@ -54,29 +52,27 @@ static int tied_compare(const void *left, const void *right)
 	return position_compare(&(*a)->at, &(*b)->at);
 }
 
-int paths_of(struct paths *p, const struct lookup_result *c)
+void paths_of(struct paths *p, const struct lookup_result *c)
 {
 	const unsigned own = c->own_count;
 	const struct lookup_event **order = calloc((size_t)own + 1, sizeof *order);
 	uint64_t left = c->identifiers.joining;
 	uint8_t key[DEVICE_KEY];
-	int rc = order ? 0 : -1;
 	unsigned count = 0;
-	for (unsigned i = 0; order && i < own; i++) {
+	for (unsigned i = 0; i < own; i++) {
 		if (!c->event[i].is_context)
 			order[count++] = &c->event[i];
 	}
 	if (count > 1)
 		qsort(order, count, sizeof *order, tied_compare);
-	for (unsigned i = 0; i < count && rc == 0; i++) {
+	for (unsigned i = 0; i < count; i++) {
 		if (!order[i]->is_unjoined && !(order[i]->identifiers & left))
 			continue;
 		left &= ~order[i]->identifiers;
 		way_key(key, order[i]->at);
-		rc = paths_add(p, key);
+		paths_add(p, key);
 	}
 	free(order);
-	return rc;
 }
 
 /* --- ways in the store --- */
@@ -84,7 +80,6 @@ int paths_of(struct paths *p, const struct lookup_result *c)
 struct stored {
 	struct txn *txn;
 	struct paths *ways, *parts;
-	bool failed;
 };
 
 static void look(struct stored *w, struct position at)
@@ -93,7 +88,8 @@ static void look(struct stored *w, struct position at)
 	struct span v;
 	if (!txn_get(w->txn, TABLE_DEVICES, way_key(key, at), &v) || v.size != DEVICE_KEY)
 		return;
-	w->failed = w->failed || paths_add(w->ways, key) || paths_add(w->parts, v.data);
+	paths_add(w->ways, key);
+	paths_add(w->parts, v.data);
 }
 
 /* Looks at all events that have an identifier with this value. */
@@ -104,7 +100,7 @@ static void look_everywhere(struct stored *w, struct index *x, const char *value
 	candidates_begin(&found, x, w->txn, KEY_VALUE,
 			 key_prefix(index_store(x), KEY_VALUE, value, strlen(value)), 0);
 	found.left = UINT_MAX;
-	while (!w->failed && candidates_next(&found, &at))
+	while (candidates_next(&found, &at))
 		look(w, at);
 	candidates_end(&found);
 }
@@ -124,8 +120,8 @@ static void drop_foreign(struct paths *parts, const struct paths *ways)
 	parts->count = kept;
 }
 
-int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c,
-		 struct index *x, struct txn *t)
+void paths_stored(struct paths *ways, struct paths *parts, const struct lookup_result *c,
+		  struct index *x, struct txn *t)
 {
 	struct stored w = { .txn = t, .ways = ways, .parts = parts };
 	for (unsigned i = 0, own = c->own_count; i < own; i++) {
@@ -141,26 +137,23 @@ int paths_stored(struct paths *ways, struct paths *parts, const struct lookup_re
 	paths_sort(parts);
 	if (c->identifiers.shared_serial)
 		drop_foreign(parts, ways);
-	return w.failed ? -1 : 0;
 }
 
-int paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
-		   const char *value)
+void paths_of_value(struct paths *ways, struct paths *parts, struct index *x, struct txn *t,
+		    const char *value)
 {
 	struct stored w = { .txn = t, .ways = ways, .parts = parts };
 	look_everywhere(&w, x, value);
 	paths_sort(parts);
-	return w.failed ? -1 : 0;
 }
 
-int paths_at(struct paths *ways, struct paths *parts, struct txn *t, struct position at)
+void paths_at(struct paths *ways, struct paths *parts, struct txn *t, struct position at)
 {
 	struct stored w = { .txn = t, .ways = ways, .parts = parts };
 	look(&w, at);
-	return w.failed ? -1 : 0;
 }
 
-int paths_behind(struct paths *ways, struct paths *parts, struct txn *t, struct position from)
+void paths_behind(struct paths *ways, struct paths *parts, struct txn *t, struct position from)
 {
 	uint8_t first[DEVICE_KEY];
 	const struct span start = way_key(first, from);
@@ -171,11 +164,10 @@ int paths_behind(struct paths *ways, struct paths *parts, struct txn *t, struct 
 	while (rc == 0 && walk_next(&w, &key, &value)) {
 		if (key.size != DEVICE_KEY)
 			continue;
-		rc = paths_add(ways, key.data);
-		if (rc == 0 && value.size == DEVICE_KEY)
-			rc = paths_add(parts, value.data);
+		paths_add(ways, key.data);
+		if (value.size == DEVICE_KEY)
+			paths_add(parts, value.data);
 	}
 	walk_end(&w);
 	paths_sort(parts);
-	return rc;
 }

@@ -32,7 +32,7 @@ static struct sealed *sealed_create(FILE *file, struct fault *f)
 	if (s)
 		s->file = file;
 	else
-		fault_set(f, FAULT_LIMIT, "out of memory");
+		fault_set(f, FAULT_IO, "cannot initialise libsodium");
 	return s;
 }
 

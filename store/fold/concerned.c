@@ -76,8 +76,8 @@ static void queue_closure(struct concerned *c, struct position at)
 {
 	const struct lookup_query q = { at, event_at(c->from, at), stop_at_large, c->from };
 	struct lookup_result found;
-	struct fault ignored;
-	if (lookup_run(c->lookup, c->index, c->from, &q, &found, &ignored) < 0 || found.limit) {
+	lookup_run(c->lookup, c->index, c->from, &q, &found);
+	if (found.limit) {
 		c->is_unbounded = true;
 		return;
 	}

@@ -27,16 +27,16 @@ static void folding_clear(struct folding *g)
 	free(g->stored);
 }
 
-static int folding_begin(struct folding *g)
+static void folding_begin(struct folding *g)
 {
 	g->stored = calloc(g->closure->count + 1, sizeof *g->stored);
-	return g->stored ? history_reserve(&g->history, g->closure->count) : -1;
+	history_reserve(&g->history, g->closure->count);
 }
 
 /* Adds the events of the closure from `first` to before `end`. A disputed failure does not count
  * until admit_spared(). */
-static int folding_add(struct folding *g, struct txn *t, const struct figures_rules *rules,
-		       unsigned first, unsigned end)
+static void folding_add(struct folding *g, struct txn *t, const struct figures_rules *rules,
+			unsigned first, unsigned end)
 {
 	const struct lookup_result *c = g->closure;
 	struct history *h = &g->history;
@@ -47,16 +47,15 @@ static int folding_add(struct folding *g, struct txn *t, const struct figures_ru
 		if (!log_origin(t, at.log, origin))
 			continue;
 		Trac__Event *whole = rules->whole ? rules->whole(rules->whole_ctx, e) : NULL;
-		if ((whole && history_own(h, whole) < 0)
-		    || standing_add_event(h, rules, origin, at.index, whole ? whole : e) < 0)
-			return -1;
+		if (whole)
+			history_own(h, whole);
+		standing_add_event(h, rules, origin, at.index, whole ? whole : e);
 		struct life_input *input = &h->input[h->count - 1];
 		const bool is_spared = input->valid && c->forks &&
 			!contest_counts(c->forks, t, at) && contest_spares(c->forks, t, at);
 		input->valid &= !is_spared;
 		g->stored[h->count - 1] = (struct stored_input){ i, is_spared };
 	}
-	return 0;
 }
 
 static unsigned tied_index(const struct folding *g, const struct life_input *input)
@@ -88,58 +87,55 @@ static bool is_of_other_phone(const struct folding *g, const struct life_input *
 }
 
 /* An alarm concerns its author, and each member that has recorded an event about the device. */
-static int add_concerned(struct watches *now, const struct folding *g, const struct lives *l,
-			 const struct watch *alarm, struct position at)
+static void add_concerned(struct watches *now, const struct folding *g, const struct lives *l,
+			  const struct watch *alarm, struct position at)
 {
 	const struct life *life = alarm->device >= 0 ? &l->life[alarm->device] : NULL;
 	const char *last = alarm->at->author;
-	int rc = watches_add_member(now, WATCH_ALARM, last, at);
+	watches_add_member(now, WATCH_ALARM, last, at);
+	int rc = 0;
 	for (unsigned i = 0; !rc && life && i < life->line_count; i++) {
 		const char *author = life->line[i].input->author;
 		if (line_counts(&life->line[i]) && strcmp(author, last) != 0 &&
 		    !is_of_other_phone(g, life->line[i].input))
-			rc = watches_add_member(now, WATCH_ALARM, last = author, at);
+			watches_add_member(now, WATCH_ALARM, last = author, at);
 	}
-	return rc;
 }
 
 /* A shipment concerns its sender and its recipient. */
-static int add_shipment_parties(struct watches *now, const struct life_input *shipment,
-				struct position at)
+static void add_shipment_parties(struct watches *now, const struct life_input *shipment,
+				 struct position at)
 {
 	const char *recipient = shipment->event->transfer_sent->recipient;
-	if (watches_add_member(now, WATCH_LIMBO, shipment->author, at) < 0)
-		return -1;
-	return recipient ? watches_add_member(now, WATCH_LIMBO, recipient, at) : 0;
+	watches_add_member(now, WATCH_LIMBO, shipment->author, at);
+	if (recipient)
+		watches_add_member(now, WATCH_LIMBO, recipient, at);
 }
 
 /* Takes the watches that are caused by events of this device. Those of devices that have had its
  * disks belong to them. */
-static int watches_take(struct watches *now, const struct folding *g, const struct lives *l,
-			const struct parts *parts)
+static void watches_take(struct watches *now, const struct folding *g, const struct lives *l,
+			 const struct parts *parts)
 {
 	const struct lookup_result *c = g->closure;
 	struct watch *list = NULL;
-	int count = lives_watch(l, parts, &list), rc = count < 0 ? -1 : 0;
-	for (int i = 0; !rc && i < count; i++) {
+	const int count = lives_watch(l, parts, &list);
+	for (int i = 0; i < count; i++) {
 		unsigned k = tied_index(g, list[i].at);
 		if (k >= c->own_count || c->event[k].is_context)
 			continue;
-		rc = watches_add(now, list[i].kind, list[i].at->event->time_ms, c->event[k].at);
-		if (!rc && list[i].kind == WATCH_ALARM)
-			rc = add_concerned(now, g, l, &list[i], c->event[k].at);
-		if (!rc && list[i].kind == WATCH_LIMBO)
-			rc = add_shipment_parties(now, list[i].at, c->event[k].at);
-		if (!rc && list[i].kind == WATCH_DISPUTE)
-			rc = watches_add_member(now, WATCH_DISPUTE, list[i].at->author,
-						c->event[k].at);
-		if (!rc && list[i].opponent)
-			rc = watches_add_member(now, WATCH_DISPUTE, list[i].opponent,
-						c->event[k].at);
+		watches_add(now, list[i].kind, list[i].at->event->time_ms, c->event[k].at);
+		if (list[i].kind == WATCH_ALARM)
+			add_concerned(now, g, l, &list[i], c->event[k].at);
+		if (list[i].kind == WATCH_LIMBO)
+			add_shipment_parties(now, list[i].at, c->event[k].at);
+		if (list[i].kind == WATCH_DISPUTE)
+			watches_add_member(now, WATCH_DISPUTE, list[i].at->author, c->event[k].at);
+		if (list[i].opponent)
+			watches_add_member(now, WATCH_DISPUTE, list[i].opponent, c->event[k].at);
 	}
 	watches_sort(now);
 	free(list);
-	return rc;
 }
 
 /* Where the event is stored, if it belongs to this device; else log 0. */
@@ -174,34 +170,32 @@ static struct position find_naming(const struct folding *g, const struct life *l
 }
 
 /* A certificate may name a device by any of its identifiers. */
-static int watch_suspects(struct watches *now, const struct folding *g)
+static void watch_suspects(struct watches *now, const struct folding *g)
 {
 	const struct history *h = &g->history;
-	int rc = 0;
 	for (unsigned life = 0; life < h->lives.count; life++) {
 		const struct life *l = &h->lives.life[life];
 		for (unsigned cycle = 0; cycle < l->cycle_count; cycle++) {
 			if (!reassess_is_suspect(h, life, cycle))
 				continue;
-			for (unsigned i = 0; rc == 0 && i < l->ident_count; i++) {
+			for (unsigned i = 0; i < l->ident_count; i++) {
 				const struct position at = find_naming(g, l, cycle, &l->ident[i]);
-				rc = at.log ? watches_add(now, WATCH_SUSPECT, cycle, at) : 0;
+				if (at.log)
+					watches_add(now, WATCH_SUSPECT, cycle, at);
 			}
 		}
 	}
-	return rc;
 }
 
 /* Folds the device with what was recorded of it and its disks, and adds what it counts for. These
  * events come first in the closure. */
-static int contribute(struct folding *g, struct txn *t, const struct figures_rules *rules)
+static void contribute(struct folding *g, struct txn *t, const struct figures_rules *rules)
 {
 	const struct contribution_sink sink = { add_contribution, is_own, g };
-	if (folding_begin(g) < 0 || folding_add(g, t, rules, 0, g->closure->disk_count) < 0
-	    || history_compute(&g->history) < 0)
-		return -1;
+	folding_begin(g);
+	folding_add(g, t, rules, 0, g->closure->disk_count);
+	history_compute(&g->history);
 	lives_contribute(&g->history.lives, &g->history.parts, &sink);
-	return 0;
 }
 
 /* Makes the disputed failures count. Returns whether there are any. */
@@ -215,55 +209,49 @@ static bool admit_spared(struct folding *g)
 	return has_any;
 }
 
-int device_fold(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
-		const struct folded *out)
+void device_fold(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
+		 const struct folded *out)
 {
 	struct folding g = { .closure = c, .tally = out->tally };
 	struct history *h = &g.history;
-	int rc = contribute(&g, t, rules);
+	contribute(&g, t, rules);
 	const unsigned judged = h->count;
-	if (rc == 0)
-		rc = folding_add(&g, t, rules, c->disk_count, c->count);
-	if (rc == 0 && (admit_spared(&g) || judged < h->count))
-		rc = history_compute(h);
-	if (rc == 0 && rules->self)
+	folding_add(&g, t, rules, c->disk_count, c->count);
+	if (admit_spared(&g) || judged < h->count)
+		history_compute(h);
+	if (rules->self)
 		held_take(&h->lives, &h->parts, rules->self, own_position, &g, out->held);
-	if (rc == 0)
-		rc = watch_suspects(out->watches, &g);
-	if (rc == 0)
-		rc = watches_take(out->watches, &g, &h->lives, &h->parts);
+	watch_suspects(out->watches, &g);
+	watches_take(out->watches, &g, &h->lives, &h->parts);
 	folding_clear(&g);
-	return rc;
 }
 
-int device_watch_large(const struct lookup_result *c, struct txn *t,
-		       const struct figures_rules *rules, struct watches *out)
+void device_watch_large(const struct lookup_result *c, struct txn *t,
+			const struct figures_rules *rules, struct watches *out)
 {
 	struct folding g = { .closure = c };
-	int rc = folding_begin(&g) < 0 ? -1 : folding_add(&g, t, rules, 0, c->count);
+	folding_begin(&g);
+	folding_add(&g, t, rules, 0, c->count);
 	const struct life_input *input = g.history.input;
 	/* In a flood, the events in the middle are those of its author. */
 	unsigned typical = g.history.count / 2;
 	while (typical > 0 && !event_device(input[typical].event))
 		typical--;
-	if (rc == 0 && g.history.count > 0) {
+	if (g.history.count > 0) {
 		const struct position at = c->event[g.stored[typical].tied].at;
-		rc = watches_add(out, WATCH_LARGE, input[typical].event->time_ms, at);
-		for (unsigned i = 0; rc == 0 && i < g.history.count; i++) {
+		watches_add(out, WATCH_LARGE, input[typical].event->time_ms, at);
+		for (unsigned i = 0; i < g.history.count; i++) {
 			if (i == 0 || strcmp(input[i].author, input[i - 1].author) != 0)
-				rc = watches_add_member(out, WATCH_LARGE, input[i].author, at);
+				watches_add_member(out, WATCH_LARGE, input[i].author, at);
 		}
 	}
 	folding_clear(&g);
-	return rc;
 }
 
-int device_contribute(const struct lookup_result *c, struct txn *t,
-		      const struct figures_rules *rules, struct tally *out, struct fault *f)
+void device_contribute(const struct lookup_result *c, struct txn *t,
+		       const struct figures_rules *rules, struct tally *out)
 {
 	struct folding g = { .closure = c, .tally = out };
-	const int rc = contribute(&g, t, rules);
+	contribute(&g, t, rules);
 	folding_clear(&g);
-	return rc ? fault_set(f, FAULT_LIMIT, "not enough memory to compute the history of a "
-			      "device") : 0;
 }

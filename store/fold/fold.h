@@ -17,16 +17,15 @@ struct folded {
 	struct watches *watches;
 	struct buffer *held; /* the row of what is held (stock.h) */
 };
-/* -1: no memory. */
-int device_fold(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
-		const struct folded *out);
+void device_fold(const struct lookup_result *c, struct txn *t, const struct figures_rules *rules,
+		 const struct folded *out);
 
 /* The contributions alone. */
-int device_contribute(const struct lookup_result *c, struct txn *t,
-		      const struct figures_rules *rules, struct tally *out, struct fault *f);
+void device_contribute(const struct lookup_result *c, struct txn *t,
+		       const struct figures_rules *rules, struct tally *out);
 /* Adds WATCH_LARGE for a closure that was cut. It concerns each author of its events. */
-int device_watch_large(const struct lookup_result *c, struct txn *t,
-		       const struct figures_rules *rules, struct watches *out);
+void device_watch_large(const struct lookup_result *c, struct txn *t,
+			const struct figures_rules *rules, struct watches *out);
 
 /* --- devices that are too large to fold --- */
 

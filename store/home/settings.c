@@ -66,7 +66,7 @@ static char *read_text_file(const char *path, size_t size_max, struct fault *f)
 		goto out;
 	}
 	text = calloc(1, size_max + 1);
-	ssize_t got = text ? read(fd, text, size_max) : -1;
+	ssize_t got = read(fd, text, size_max);
 	if (got < 0)
 		refuse_file(path, f);
 	else if (text_unmark(text, (size_t)got, f) < 0)
@@ -207,12 +207,7 @@ static int parse(char *text, struct fault *f)
 	if (!*text)      /* fmemopen() takes no empty text; read_text_file() leaves room */
 		text[0] = '\n';
 	FILE *in = fmemopen(text, strlen(text), "r");
-	cfg_t *cfg = in ? cfg_init(opt, CFGF_NONE) : NULL;
-	if (!cfg) {
-		if (in)
-			fclose(in);
-		return fault_set(f, FAULT_FULL, "not enough memory to read %s", now->path);
-	}
+	cfg_t *cfg = cfg_init(opt, CFGF_NONE);
 	cfg_set_error_function(cfg, on_error);
 	for (unsigned i = 0; i < settings_count; i++)
 		cfg_set_validate_func(cfg, settings_table[i].name, on_value);

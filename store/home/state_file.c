@@ -44,16 +44,6 @@ int state_file_write(const char *home, const char *name, struct span content)
 	return rc;
 }
 
-bool state_file_has_consent(const char *home)
-{
-	struct buffer file = { .max = FILE_BYTES_MAX };
-	state_file_read(home, STATE_RECOVERY, &file);
-	struct span lines = { file.data, file.used };
-	const bool has_consent = span_take_word(&lines, RECOVERY_QUARANTINE RECOVERY_CONSENT);
-	buffer_clear(&file);
-	return has_consent;
-}
-
 void incident_write(struct buffer *out, const struct fault *incident, int64_t since_ms)
 {
 	write_u64(out, (uint64_t)since_ms);

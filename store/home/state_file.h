@@ -9,17 +9,11 @@
 #define STATE_INCIDENTS "last-incidents"
 /* The answers that a node has received since its quarantine began. */
 #define STATE_RECOVERY "last-recovery"
-/* That file begins with these two lines after a consent in quarantine. */
-#define RECOVERY_QUARANTINE "quarantine\n"
-#define RECOVERY_CONSENT "consent\n"
 
 /* Appends the file to `out`. A missing, unreadable or oversized file appends nothing. */
 void state_file_read(const char *home, const char *name, struct buffer *out);
 /* Replaces the file atomically, or removes it if `content` is empty. Returns -1 on failure. */
 int state_file_write(const char *home, const char *name, struct span content);
-
-/* Returns true if the administrator has consented to the end of the current quarantine. */
-bool state_file_has_consent(const char *home);
 
 /* Write and read one record of STATE_INCIDENTS. Reading fails at the end, or at any damage. */
 void incident_write(struct buffer *out, const struct fault *incident, int64_t since_ms);

@@ -10,17 +10,10 @@
 #define BLOCK_ENTRIES (1u << KEPT_BLOCK_SHIFT)
 #define LIST_MAX ((size_t)1 << 30)
 
-static int no_memory(struct fault *f)
-{
-	return fault_set(f, FAULT_FULL, "not enough memory to count hand-overs");
-}
-
 static void append(struct tally *a, const struct cell_change *c)
 {
-	if (ARRAY_MORE(a->change, a->count, a->room))
-		a->change[a->count++] = *c;
-	else
-		a->failed = true;
+	ARRAY_MORE(a->change, a->count, a->room);
+	a->change[a->count++] = *c;
 }
 
 int kept_sums_add_block(struct tally *d, struct figures *g, struct txn *t,
@@ -36,7 +29,7 @@ int kept_sums_add_block(struct tally *d, struct figures *g, struct txn *t,
 	}
 	if (rc == 0 && txn_failed(t))
 		return fault_set(f, FAULT_IO, "cannot read the counters of the indicators");
-	return rc == 0 && d->failed ? no_memory(f) : rc;
+	return rc;
 }
 
 struct conversion {
@@ -55,13 +48,11 @@ static void state_difference(void *ctx, const struct contribution *c, int sign)
 	stated_convert(c, sign, &(struct contribution_sink){ .add = add_stated, .ctx = ctx });
 }
 
-int kept_sums_add_stated(struct tally *d, struct figures *g, struct txn *t,
-			 const struct figures_rules *whole, struct position at, int sign,
-			 struct fault *f)
+void kept_sums_add_stated(struct tally *d, struct figures *g, struct txn *t,
+			  const struct figures_rules *whole, struct position at, int sign)
 {
 	struct conversion v = { d, sign };
-	const int rc = figures_compare(g, t, whole, &at, 1, state_difference, &v, f);
-	return rc == 0 && d->failed ? no_memory(f) : rc;
+	figures_compare(g, t, whole, &at, 1, state_difference, &v);
 }
 
 int kept_sums_read(struct tally *d, struct span bytes, int sign, struct fault *f)
@@ -71,10 +62,9 @@ int kept_sums_read(struct tally *d, struct span bytes, int sign, struct fault *f
 	const struct span added = read_span(&r, LIST_MAX), removed = read_span(&r, LIST_MAX);
 	if (!r.failed && tally_read(d, added, sign) && tally_read(d, removed, -sign))
 		return 0;
-	return d->failed ? no_memory(f)
-			 : fault_set(f, FAULT_IO,
-				     "cannot read the counters of the "
-				     "indicators");
+	return fault_set(f, FAULT_IO,
+			 "cannot read the counters of the "
+			 "indicators");
 }
 
 static int month_of(const struct cell_change *c)
@@ -85,7 +75,7 @@ static int month_of(const struct cell_change *c)
 /* Copies the changes of some months, sorted by cell. */
 static struct tally select_months(const struct tally *d, int from, int to)
 {
-	struct tally part = { .failed = d->failed };
+	struct tally part = { 0 };
 	for (unsigned i = 0; i < d->count; i++) {
 		const struct cell_change *c = &d->change[i];
 		if (month_of(c) >= from && month_of(c) <= to)
@@ -122,7 +112,7 @@ static void write_sums(const struct tally *sorted, int sign, struct buffer *out)
 	}
 	tally_write(&sums, &list);
 	write_span(out, (struct span){ list.data, list.used });
-	out->failed |= sorted->failed || sums.failed || list.failed;
+	out->failed |= list.failed;
 	buffer_clear(&list);
 	tally_clear(&sums);
 }
@@ -146,9 +136,7 @@ int kept_sums_next_month(const struct tally *d, int after)
 	return next;
 }
 
-int kept_sums_select(const struct tally *d, int from_month, int to_month, struct tally *out,
-		     struct fault *f)
+void kept_sums_select(const struct tally *d, int from_month, int to_month, struct tally *out)
 {
 	*out = select_months(d, from_month, to_month);
-	return out->failed ? no_memory(f) : 0;
 }

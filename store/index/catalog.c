@@ -146,7 +146,7 @@ static unsigned list_add(struct list *l, const struct store *s, const void *text
 		return number;
 	write_bytes(&l->strings, text, size);
 	write_u8(&l->strings, 0);
-	l->strings.failed |= hashtable_add(&l->by_hash, hash) < 0;
+	hashtable_add(&l->by_hash, hash);
 	return l->by_hash.count - 1;
 }
 
@@ -251,7 +251,7 @@ static void write_page(const struct store *store, struct txn *t, struct position
 	}
 	write_u64(&row, 0);
 	if (row.failed) {
-		fault_set(&f, FAULT_LIMIT, "not enough memory for the index");
+		buffer_check(&row, FAULT_WORDS("the row of the database"), &f);
 		txn_fail(t, &f);
 	} else {
 		txn_put(t, TABLE_DEVICES, key, guard_put(key, row.data, row.used - GUARD_SIZE));

@@ -38,20 +38,18 @@ struct key_set {
 	struct key_sum expected;          /* of all events given to index_check_entry() */
 	const struct name_set *names;     /* borrowed */
 	unsigned nameless;
-	bool failed;
 };
 
 struct index_check *index_check_begin(struct store *s, struct check_report *report, uint32_t logs,
 				      const uint64_t *indexed, struct fault *f)
 {
 	struct index_check *c = malloc(sizeof *c);
-	if (c)
-		*c = (struct index_check){ s, report, logs, .indexed = indexed };
-	for (unsigned i = 0; c && i < 2 && (c->set[i] = malloc(sizeof *c->set[i])); i++)
+	*c = (struct index_check){ s, report, logs, .indexed = indexed };
+	for (unsigned i = 0; i < 2; i++) {
+		c->set[i] = malloc(sizeof *c->set[i]);
 		*c->set[i] = (struct key_set){ .store = s, .names = &c->names };
-	if (!c || !c->set[1])
-		fault_set(f, FAULT_LIMIT, "not enough memory to check the database");
-	else if (names_collect(c, f) == 0)
+	}
+	if (names_collect(c, f) == 0)
 		return c;
 	index_check_destroy(c);
 	return NULL;
@@ -87,10 +85,7 @@ static void set_take(void *ctx, enum event_key type, const void *key, size_t siz
 		return;
 	const uint64_t prefix = key_prefix(k->store, type, key, size);
 	k->nameless += is_value(type) && !names_have(k->names, prefix);
-	if (!ARRAY_MORE(k->key, k->count, k->room)) {
-		k->failed = true;
-		return;
-	}
+	ARRAY_MORE(k->key, k->count, k->room);
 	struct tail_row r = {
 		.prefix = prefix,
 		.index = k->at.index,
@@ -311,8 +306,6 @@ int index_check_finish(struct index_check *c, struct fault *f)
 	int rc = check_filters(c, f);
 	if (!rc)
 		rc = sum_strings(c, &sum, f);
-	if (one->failed || other->failed)
-		return fault_set(f, FAULT_LIMIT, "not enough memory to check the index");
 	if (!rc && sum_equal(&sum, &expected) && c->report->bad == bad_before)
 		rc = names_judge(c, f);
 	if (rc || sum_equal(&sum, &expected))

@@ -22,24 +22,21 @@ static uint64_t *slot_of(const struct name_set *n, uint64_t hash)
 	return &n->slot[i];
 }
 
-/* Doubles the room while more than half of it would be used. -1: no memory. */
-static int set_reserve(struct name_set *n, uint64_t count)
+/* Doubles the room while more than half of it would be used. */
+static void set_reserve(struct name_set *n, uint64_t count)
 {
 	struct name_set grown = { .count = n->count, .room = n->room ? n->room : ROOM_MIN };
 	if (count <= n->room / 2)
-		return 0;
+		return;
 	while (count > grown.room / 2)
 		grown.room *= 2;
 	grown.slot = calloc(grown.room, sizeof *grown.slot);
-	if (!grown.slot)
-		return -1;
 	for (size_t i = 0; i < n->room; i++) {
 		if (n->slot[i])
 			*slot_of(&grown, n->slot[i]) = n->slot[i];
 	}
 	free(n->slot);
 	*n = grown;
-	return 0;
 }
 
 bool names_have(const struct name_set *n, uint64_t hash)
@@ -80,22 +77,18 @@ int names_collect(struct index_check *c, struct fault *f)
 	char value[TEXT_MAX + 1];
 	struct scan_all scan;
 	uint64_t hash;
-	int rc = 0;
 	scan_all_begin(&scan, c->store, (struct span){ &prefix, 1 });
-	while (!rc && scan_all_next(&scan, &key)) {
+	while (scan_all_next(&scan, &key)) {
 		c->report->keys++;
 		if (!name_read(key, value)) {
 			name_bad(c);
 			continue;
 		}
-		rc = set_reserve(n, ++n->count);
+		set_reserve(n, ++n->count);
 		hash = key_prefix(c->store, KEY_VALUE, value, strlen(value)) & ~UINT64_C(1);
-		if (!rc)
-			*slot_of(n, hash) = hash;
+		*slot_of(n, hash) = hash;
 	}
-	if (scan_all_end(&scan, f))
-		return -1;
-	return rc ? fault_set(f, FAULT_LIMIT, "not enough memory to check the database") : 0;
+	return scan_all_end(&scan, f);
 }
 
 static bool has_unmarked(const struct name_set *n)

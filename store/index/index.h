@@ -48,7 +48,7 @@ void index_forget_event(struct store *s, struct txn *t, struct position at, cons
 int index_forget(struct store *s, struct txn *t, uint32_t log, uint64_t size);
 
 /* Returns an index that finds all that x finds now, except with index_search(), in a transaction
- * that begins now. Returns NULL if memory runs out. */
+ * that begins now. */
 struct index *index_snapshot(const struct index *x);
 /* Does the same without the tail. It reuses or frees `was`, an earlier result or NULL. */
 struct index *index_written(struct index *was, const struct index *x);

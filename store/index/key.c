@@ -49,12 +49,6 @@ void candidates_begin_some(struct candidates *c, struct index *x, struct txn *t,
 	*c = (struct candidates){ .left = CANDIDATES_MAX };
 	tail_key(&row, c->prefix);
 	c->tail_count = tail_find(index_tail_rows(x), type, prefix, log, tail_most, &c->tail);
-	if (c->tail_count < 0) {
-		struct fault f;
-		fault_set(&f, FAULT_LIMIT, "not enough memory to look an event up");
-		txn_fail(t, &f);
-		c->tail_count = 0;
-	}
 	const struct span with = { c->prefix, log ? INDEX_KEY_LOG : INDEX_KEY_LOG - 3 };
 	sorted_begin(&c->walk, index_runs(x), t, with, with);
 	row_advance(c);

@@ -166,8 +166,7 @@ int index_search(struct index *x, struct txn *t, const struct names_query *q,
 	if (q->inside && !*q->after && search_catalog(x, t, s.text, out))
 		return 0;
 	struct span prefix = { s.prefix, s.prefix_size }, after = { s.after, s.after_size };
-	if (names_find(index_names(x), prefix, q->inside ? s.text : "", &s.tail))
-		return fault_set(f, FAULT_LIMIT, "not enough memory for a search");
+	names_find(index_names(x), prefix, q->inside ? s.text : "", &s.tail);
 	sorted_begin(&s.walk, index_runs(x), t, prefix, after);
 	row_next(&s);
 	search_run(&s, out);

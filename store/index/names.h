@@ -24,7 +24,7 @@ struct names_tail {
 
 void names_init(struct names_tail *n);
 void names_clear(struct names_tail *n);
-/* Adds a value. false: full, or no memory. */
+/* Adds a value. false: full. */
 bool names_put(struct names_tail *n, const void *value, size_t size);
 /* Removes the values added since rows.used had this value. */
 void names_cut(struct names_tail *n, size_t used);
@@ -33,9 +33,9 @@ struct names_list {
 	struct span *key;          /* owned; borrowed from the tail */
 };
 /* The keys in the tail that begin with prefix, and whose value has the text inside, ascending and
- * without duplicates. -1: no memory. */
-int names_find(struct names_tail *n, struct span prefix, const char *inside,
-	       struct names_list *out);
+ * without duplicates. */
+void names_find(struct names_tail *n, struct span prefix, const char *inside,
+		struct names_list *out);
 
 /* Writes the key of a value, a string of the index (SORTED_NAME). Returns its size; 0: the value
  * cannot have a key. */

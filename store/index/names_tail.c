@@ -68,17 +68,14 @@ static void merge(struct names_tail *n, const uint32_t *more, unsigned count)
 	}
 }
 
-/* Puts the names in order that came since the last time. -1: no memory. */
-static int put_in_order(struct names_tail *n)
+/* Puts the names in order that came since the last time. */
+static void put_in_order(struct names_tail *n)
 {
 	unsigned count = 0, room = 0;
 	uint32_t *more = NULL;
 	for (size_t at = n->ordered; at < n->rows.used; at += 2 + key_at(n->rows.data, at).size) {
-		if (!ARRAY_MORE(more, count, room) ||
-		    !ARRAY_MORE(n->order, n->count + count, n->room)) {
-			free(more);
-			return -1;
-		}
+		ARRAY_MORE(more, count, room);
+		ARRAY_MORE(n->order, n->count + count, n->room);
 		more[count++] = (uint32_t)at;
 	}
 	if (count > 0) {
@@ -87,7 +84,6 @@ static int put_in_order(struct names_tail *n)
 	}
 	n->ordered = n->rows.used;
 	free(more);
-	return 0;
 }
 
 /* --- finding --- */
@@ -118,13 +114,12 @@ static unsigned first_from(const struct names_tail *n, struct span from)
 	return lo;
 }
 
-int names_find(struct names_tail *n, struct span prefix, const char *inside,
-	       struct names_list *out)
+void names_find(struct names_tail *n, struct span prefix, const char *inside,
+		struct names_list *out)
 {
 	unsigned room = 0;
 	*out = (struct names_list){ 0 };
-	if (put_in_order(n) < 0)
-		return -1;
+	put_in_order(n);
 	for (unsigned i = first_from(n, prefix); i < n->count; i++) {
 		const struct span key = key_at(n->rows.data, n->order[i]);
 
@@ -133,11 +128,7 @@ int names_find(struct names_tail *n, struct span prefix, const char *inside,
 		if ((out->count > 0 && span_equal(key, out->key[out->count - 1])) ||
 		    !has_inside(key, inside))
 			continue;
-		if (!ARRAY_MORE(out->key, out->count, room)) {
-			free(out->key);
-			return -1;
-		}
+		ARRAY_MORE(out->key, out->count, room);
 		out->key[out->count++] = key;
 	}
-	return 0;
 }

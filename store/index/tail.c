@@ -27,9 +27,10 @@ bool tail_put(struct tail *q, enum event_key type, uint64_t prefix, struct posit
 {
 	const uint32_t type_log = tail_type_log(type, at.log);
 	assert(at.log > 0 && at.log <= LOG_NUMBER_MAX && at.index <= ENTRY_INDEX_MAX);
-	if (q->used == TAIL_ROWS_MAX || !ARRAY_MORE(q->row, q->used, q->room) ||
-	    hashtable_add(&q->by_key, key_hash(type_log, prefix)) < 0)
+	if (q->used == TAIL_ROWS_MAX)
 		return false;
+	ARRAY_MORE(q->row, q->used, q->room);
+	hashtable_add(&q->by_key, key_hash(type_log, prefix));
 	q->row[q->used++] = (struct tail_row){
 		.prefix = prefix,
 		.index = at.index,
@@ -38,15 +39,13 @@ bool tail_put(struct tail *q, enum event_key type, uint64_t prefix, struct posit
 	return true;
 }
 
-bool tail_copy(struct tail *to, const struct tail *from)
+void tail_copy(struct tail *to, const struct tail *from)
 {
 	for (const struct tail_row *r = from->row; to->used < from->used; r++) {
-		if (!ARRAY_MORE(to->row, to->used, to->room) ||
-		    hashtable_add(&to->by_key, key_hash(r->type_log, r->prefix)) < 0)
-			return false;
+		ARRAY_MORE(to->row, to->used, to->room);
+		hashtable_add(&to->by_key, key_hash(r->type_log, r->prefix));
 		to->row[to->used++] = *r;
 	}
-	return true;
 }
 
 void tail_cut(struct tail *q, unsigned used)
@@ -186,8 +185,8 @@ long tail_find(const struct tail *q, enum event_key type, uint64_t prefix, uint3
 {
 	const unsigned count = tail_count(q, type, prefix, log, most);
 	*out = count > 0 ? malloc(count * sizeof **out) : NULL;
-	if (!*out)
-		return count > 0 ? -1 : 0;
+	if (!count)
+		return 0;
 	collect(q, tail_type_log(type, log), prefix, count, *out);
 	qsort(*out, count, sizeof **out, position_compare);
 	return count;

@@ -38,9 +38,9 @@ static inline uint32_t tail_type_log(enum event_key type, uint32_t log)
 }
 
 void tail_clear(struct tail *q);         /* frees, and leaves it empty */
-/* Fills an empty tail with the keys of another. false: no memory. */
-bool tail_copy(struct tail *to, const struct tail *from);
-/* Adds a key. false: the tail is full, or no memory. */
+/* Fills an empty tail with the keys of another. */
+void tail_copy(struct tail *to, const struct tail *from);
+/* Adds a key. false: the tail is full. */
 bool tail_put(struct tail *q, enum event_key type, uint64_t prefix, struct position at);
 /* Removes the rows from number `used` on. */
 void tail_cut(struct tail *q, unsigned used);
@@ -49,7 +49,7 @@ void tail_sort(struct tail *q);
 /* Makes sorted rows findable again. */
 void tail_link(struct tail *q);
 /* Finds the newest `most` positions of a key, ordered and without duplicates; log is 0 for all
- * logs. Returns their number. The caller frees *out. -1: no memory. */
+ * logs. Returns their number. The caller frees *out. */
 long tail_find(const struct tail *q, enum event_key type, uint64_t prefix, uint32_t log,
 	       unsigned most, struct position **out);
 /* The number of positions with a key, up to `most`; log is 0 for all logs. */

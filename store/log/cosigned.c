@@ -83,8 +83,7 @@ void cosigned_put(struct txn *t, const struct checkpoint *c, int64_t time_s, str
 	write_bytes(&row, (uint8_t[GUARD_SIZE]){ 0 }, GUARD_SIZE);
 	hash_bytes(c->origin, strlen(c->origin), &key);
 	if (row.failed) {
-		fault_set(&f, FAULT_FULL, "not enough memory to store the cosignature of %s",
-			  c->origin);
+		buffer_check(&row, FAULT_WORDS("the signed text"), &f);
 		txn_fail(t, &f);
 	} else {
 		struct span k = { key.b, HASH_SIZE };

@@ -21,13 +21,12 @@ static const uint8_t no_id[EVENT_ID_SIZE];
 
 /* --- the set of events --- */
 
-int closure_init(struct closure *c)
+void closure_init(struct closure *c)
 {
 	*c = (struct closure){
 		.wanted = malloc(LOOKUP_IDENTIFIERS_MAX * sizeof *c->wanted),
 		.looks = CLOSURE_LOOKS_MAX,
 	};
-	return c->wanted ? 0 : -1;
 }
 
 static void free_events(struct closure *c)
@@ -53,7 +52,7 @@ void closure_reset(struct closure *c)
 	hashtable_cut(&c->followed_ids, 0);
 	c->count = c->wanted_count = c->own = c->own_wanted = c->judged = 0;
 	c->large.value[0] = c->crowded.value[0] = '\0';
-	c->cut = c->is_stopped = c->failed = false;
+	c->cut = c->is_stopped = false;
 	c->looks = CLOSURE_LOOKS_MAX;
 }
 
@@ -170,12 +169,8 @@ static struct closure_event *add_event(struct closure *c, struct position at, Tr
 		unpack_free(e);
 		return NULL;
 	}
-	if (!ARRAY_MORE(c->tied, c->count, c->room) ||
-	    hashtable_add(&c->by_position, position_hash(at)) < 0) {
-		c->failed = true;
-		unpack_free(e);
-		return NULL;
-	}
+	ARRAY_MORE(c->tied, c->count, c->room);
+	hashtable_add(&c->by_position, position_hash(at));
 	struct closure_event *d = &c->tied[c->count++];
 	*d = (struct closure_event){ .at = at, .event = e, .shown = true };
 	id_copy(d->id, e->has_id, &e->id);
@@ -284,9 +279,9 @@ static void follow(struct closure *c, struct index *x, struct txn *t, enum event
 	struct position at;
 	candidates_begin(&found, x, t, type, key_prefix(index_store(x), type, key, size), 0);
 	/* A disk that leads to too many devices is given up at once. */
-	while (!c->failed && c->looks > 0 && !(c->cut && c->own > 0) &&
-	       !(k->wanted_max && c->wanted_count > k->wanted_max) &&
-	       candidates_next(&found, &at)) {
+	while (c->looks > 0 && !(c->cut && c->own > 0)
+	       && !(k->wanted_max && c->wanted_count > k->wanted_max)
+	       && candidates_next(&found, &at)) {
 		const struct closure_event *d = find_event(c, at);
 		if (d && !d->shown)
 			continue;
@@ -356,8 +351,7 @@ void closure_show_value(struct closure *c, struct index *x, struct txn *t, const
 			unsigned most)
 {
 	struct position *named = calloc(most + 1, sizeof *named);
-	const unsigned count = named ? find_named(c, x, t, value, 2 * most, named, most) : 0;
-	c->failed = c->failed || !named;
+	const unsigned count = find_named(c, x, t, value, 2 * most, named, most);
 	for (unsigned i = 0; count <= most && i < count; i++) {
 		Trac__Event *e = find_event(c, named[i]) ? NULL : event_at(t, named[i]);
 
@@ -482,7 +476,7 @@ static void follow_id(struct closure *c, struct index *x, struct txn *t, enum ev
 	struct ident named = { .kind = TRAC__IDENTIFIER_KIND__IDENTIFIER_UNSPECIFIED };
 	if (hashtable_find(&c->followed_ids, hash) != HASHTABLE_END)
 		return;
-	c->failed = c->failed || hashtable_add(&c->followed_ids, hash) < 0;
+	hashtable_add(&c->followed_ids, hash);
 	hex_write(named.value, id, EVENT_ID_SIZE);
 	if (!show_only && is_stopped(c, &named, (struct position){ 0 }))
 		return;
@@ -554,7 +548,7 @@ static bool follow_events(struct closure *c, struct index *x, struct txn *t, boo
 void closure_run(struct closure *c, struct index *x, struct txn *t)
 {
 	bool more = true;
-	while (more && c->looks > 0 && !c->failed && !txn_failed(t)) {
+	while (more && c->looks > 0 && !txn_failed(t)) {
 		more = false;
 		if (!follow_idents(c, x, t, &more) || !follow_events(c, x, t, &more))
 			return;

@@ -204,7 +204,7 @@ static void show_lists(struct closure *c, struct index *x, struct txn *t, const 
 	struct candidates found;
 	struct position at;
 	candidates_begin(&found, x, t, KEY_ANNOUNCED, prefix, 0);
-	while (c->looks > 0 && !c->cut && !c->failed && candidates_next(&found, &at)) {
+	while (c->looks > 0 && !c->cut && candidates_next(&found, &at)) {
 		Trac__Event *e = closure_read(c, t, at);
 		c->looks--;
 		if (!e || !lookup_is_list_with_terms(e)) {

@@ -40,12 +40,11 @@ static void media_take_linked(struct media *m, const struct closure *c, unsigned
 	}
 }
 
-/* The media that events of the device name. NULL: no memory. */
+/* The media that events of the device name. */
 static struct media *media_find(struct closure *c)
 {
 	struct media *m = malloc(sizeof *m);
-	if (m)
-		m->count = 0;
+	m->count = 0;
 	if (c->own == 0) {
 		c->own = c->judged = c->count;
 		c->own_wanted = c->wanted_count;
@@ -53,8 +52,7 @@ static struct media *media_find(struct closure *c)
 		for (unsigned i = 0; i < c->own; i++)
 			c->tied[i].is_foreign = c->tied[i].shown;
 	}
-	c->failed = c->failed || !m;
-	for (unsigned i = 0; m && i < c->own; i++) {
+	for (unsigned i = 0; i < c->own; i++) {
 		if (!c->tied[i].is_foreign)
 			event_idents(c->tied[i].event, media_take, m);
 	}
@@ -64,7 +62,7 @@ static struct media *media_find(struct closure *c)
 void closure_add_disks(struct closure *c, struct index *x, struct txn *t)
 {
 	struct media *m = media_find(c);
-	for (unsigned i = 0; m && i < m->count; i++) {
+	for (unsigned i = 0; i < m->count; i++) {
 		const unsigned from = c->count;
 
 		closure_show_value(c, x, t, m->ident[i].value, DISK_EVENTS_MAX);
@@ -80,9 +78,7 @@ void closure_add_media(struct closure *c, struct index *x, struct txn *t)
 {
 	struct media *m = media_find(c);
 	const struct position none = { 0 };
-	if (!m)
-		return;
-	for (unsigned i = 0; i < m->count && !c->cut && !c->failed; i++) {
+	for (unsigned i = 0; i < m->count && !c->cut; i++) {
 		const unsigned from = c->count;
 
 		if (c->rules.stop && c->rules.stop(c->rules.stop_ctx, &m->ident[i], none))

@@ -121,16 +121,15 @@ int lookup_phones(const struct lookup *l, struct index *x, struct txn *t, const 
 							    : NULL;
 		if (e && !event_is_mere_announcement(e)) {
 			phone_count_add(&phones, serial, e, t, at.log);
-			has_room = ARRAY_MORE(out->at, out->count, room);
-			if (has_room)
-				out->at[out->count++] = at;
+			ARRAY_MORE(out->at, out->count, room);
+			out->at[out->count++] = at;
 		}
 		unpack_free(e);
 	}
 	candidates_end(&found);
 	if (phones.count > SHARED_PHONES_MAX)
 		out->count = 0;
-	return has_room ? phones.count > SHARED_PHONES_MAX : -1;
+	return phones.count > SHARED_PHONES_MAX;
 }
 
 /* Such an event raises no alarm, so it can be shown without the rest of its device. */
@@ -225,7 +224,7 @@ static void add_events(struct closure *c, struct index *x, struct txn *t, bool o
 	struct candidates found;
 	struct position at;
 	begin_search(&found, x, t, s->value, s->log);
-	while (!c->cut && !c->failed && candidates_next(&found, &at)
+	while (!c->cut && candidates_next(&found, &at)
 	       && !(of_first_phone && at.index >= s->second)) {
 		Trac__Event *e = is_of_first_phone(s, at.index) == of_first_phone
 					 ? closure_read(c, t, at)

@@ -51,7 +51,7 @@ static void add_citations(struct closure *c, struct index *x, struct txn *t,
 	unsigned looks = CITED_MAX;
 	candidates_begin(&found, x, t, KEY_REPORT,
 			 key_prefix(index_store(x), KEY_REPORT, r->sha256, sizeof r->sha256), 0);
-	while (looks > 0 && !c->failed && candidates_next(&found, &at)) {
+	while (looks > 0 && candidates_next(&found, &at)) {
 		looks--;
 		Trac__Event *e = event_at(t, at);
 		bool cites = e && e->body_case == TRAC__EVENT__BODY_DATA_ERASED &&
@@ -68,10 +68,6 @@ void closure_add_reports(struct closure *c, struct index *x, struct txn *t)
 {
 	struct reports *r = calloc(1, sizeof *r);
 	unsigned count = c->count;
-	if (!r) {
-		c->failed = true;
-		return;
-	}
 	for (unsigned i = 0; i < count && r->count < REPORTS_MAX; i++) {
 		r->log = c->tied[i].at.log;
 		r->by = c->tied[i].event;

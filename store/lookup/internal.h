@@ -75,7 +75,6 @@ struct closure {
 	unsigned looks;        /* number of entries that may still be read */
 	bool cut;              /* a limit was reached: events may be missing */
 	bool is_stopped;       /* `stop` has cut the closure, not a limit. */
-	bool failed;           /* no memory */
 	struct closure_rules rules;
 	/* Numbers of events and identifiers of the device itself, 0: all; and of events with those
 	 * that closure_add_disks() has added. */
@@ -87,7 +86,7 @@ struct closure {
 	struct shared_serial shared; /* zero it when the logs may have changed */
 };
 
-int closure_init(struct closure *c);   /* -1: no memory */
+void closure_init(struct closure *c);
 void closure_clear(struct closure *c); /* frees */
 void closure_reset(struct closure *c); /* empties, keeps the memory */
 /* Adds an event and its identifiers. The closure frees e, even if it does not keep the event. */

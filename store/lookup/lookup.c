@@ -51,72 +51,55 @@ static unsigned reference_find(struct txn *t, const char *query, struct position
 	return 0;
 }
 
-static int no_memory(struct fault *f)
-{
-	return fault_set(f, FAULT_LIMIT, "not enough memory for a lookup");
-}
-
 /* Takes what the closure holds, in the order of positions. */
-static int lookup_take(const struct closure *c, struct found *out, struct fault *f)
+static void lookup_take(const struct closure *c, struct found *out)
 {
 	out->at = calloc(c->count + 1, sizeof *out->at);
-	if (c->failed || !out->at)
-		return no_memory(f);
 	for (unsigned i = 0; i < c->count; i++)
 		out->at[i] = c->tied[i].at;
 	out->count = c->count;
 	out->cut = c->cut;
 	qsort(out->at, out->count, sizeof *out->at, position_compare);
-	return 0;
 }
 
 /* Finds the entry, and if it is an event also its corrections: without them, a wipe that was taken
  * back would still be told. */
-static int lookup_reference(struct index *x, struct txn *t, struct position at, struct found *out,
-			    struct fault *f)
+static void lookup_reference(struct index *x, struct txn *t, struct position at, struct found *out)
 {
 	struct closure c;
 	Trac__Event *e;
-	if (closure_init(&c))
-		return no_memory(f);
+	closure_init(&c);
 	e = event_at(t, at);
 	if (e)
 		closure_show(&c, at, e);
 	closure_run(&c, x, t);
-	const int rc = lookup_take(&c, out, f);
+	lookup_take(&c, out);
 	closure_clear(&c);
-	if (!rc && !out->count)
+	if (!out->count)
 		out->at[out->count++] = at;
-	return rc;
 }
 
 /* Finds the events for all readings of the typed text, so that the user sees every candidate. */
-static int lookup_values(struct index *x, struct txn *t, char (*value)[TEXT_MAX + 1],
-			 unsigned values, struct found *out, struct fault *f)
+static void lookup_values(struct index *x, struct txn *t, char (*value)[TEXT_MAX + 1],
+			  unsigned values, struct found *out)
 {
 	struct closure c;
-	if (closure_init(&c))
-		return no_memory(f);
+	closure_init(&c);
 	for (unsigned i = 0; i < values; i++)
 		closure_add_value(&c, x, t, value[i]);
 	closure_search(&c, LOOKUP_TO_SHOW, x, t);
-	const int rc = lookup_take(&c, out, f);
+	lookup_take(&c, out);
 	closure_clear(&c);
-	return rc;
 }
 
-int lookup_entry(struct index *x, struct txn *t, struct position at, struct found *out,
-		       struct fault *f)
+void lookup_entry(struct index *x, struct txn *t, struct position at, struct found *out)
 {
 	struct lookup *l = lookup_open(LOOKUP_TO_SHOW, NULL);
 	struct lookup_result result;
 	*out = (struct found){ 0 };
-	if (!l)
-		return no_memory(f);
-	const int rc = lookup_run(l, x, t, &(struct lookup_query){ at, .event = event_at(t, at) },
-				  &result, f) < 0 ? -1 : lookup_take(&l->closure, out, f);
+	lookup_run(l, x, t, &(struct lookup_query){ at, .event = event_at(t, at) }, &result);
+	lookup_take(&l->closure, out);
 	lookup_close(l);
-	return rc;
 }
 
 int lookup_text(struct index *x, struct txn *t, const char *query, struct found *out,
@@ -125,22 +108,20 @@ int lookup_text(struct index *x, struct txn *t, const char *query, struct found 
 	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];
 	struct position at;
 	unsigned values;
-	int rc;
 	*out = (struct found){ 0 };
 	values = ident_readings(query, value);
 	if (reference_find(t, query, &at))
-		rc = lookup_reference(x, t, at, out, f);
+		lookup_reference(x, t, at, out);
 	else if (values == 0)
 		return fault_set(f, FAULT_INPUT, "'%s' contains no letter or digit to look up",
 				 query);
 	else
-		rc = lookup_values(x, t, value, values, out, f);
-	if (!rc && txn_failed(t))
-		rc = fault_set(f, FAULT_IO, "cannot look up '%s': the database is damaged. Run "
-			       "'trac store check'", query);
-	if (rc) {
-		free(out->at);
-		*out = (struct found){ 0 };
-	}
-	return rc;
+		lookup_values(x, t, value, values, out);
+	if (!txn_failed(t))
+		return 0;
+	free(out->at);
+	*out = (struct found){ 0 };
+	return fault_set(f, FAULT_IO,
+			 "cannot look up '%s': the database is damaged. Run 'trac store check'",
+			 query);
 }

@@ -73,9 +73,9 @@ struct lookup_result {
 	unsigned reads; /* the number of entries that were read */
 };
 
-/* Fails only for lack of memory. The transaction reports damage. */
-int lookup_run(struct lookup *l, struct index *x, struct txn *t, const struct lookup_query *q,
-	       struct lookup_result *out, struct fault *f);
+/* The transaction reports damage. */
+void lookup_run(struct lookup *l, struct index *x, struct txn *t, const struct lookup_query *q,
+		struct lookup_result *out);
 
 /* Largest number of devices that are counted again because one that shared a disk with them has
  * changed. */
@@ -95,8 +95,7 @@ struct found {
 int lookup_text(struct index *x, struct txn *t, const char *query, struct found *out,
 		struct fault *f);
 /* The same for the device of an entry. Free out->at also after a failure. */
-int lookup_entry(struct index *x, struct txn *t, struct position at, struct found *out,
-		 struct fault *f);
+void lookup_entry(struct index *x, struct txn *t, struct position at, struct found *out);
 
 enum wide_scope { WIDE_LOT, WIDE_DONOR, WIDE_WATCH, WIDE_DEVICES };
 

@@ -42,7 +42,6 @@ struct wide {
 	uint32_t log;                /* the log that levels belongs to */
 	unsigned levels;
 	struct found *out;
-	bool failed;                 /* no memory */
 };
 
 static bool is_in(const struct hashtable *all, struct position at)
@@ -54,10 +53,8 @@ static bool is_in(const struct hashtable *all, struct position at)
 
 static void seed_add(struct wide *w, struct position at, int64_t time_ms)
 {
-	if (ARRAY_MORE(w->seed, w->seed_count, w->seed_room))
-		w->seed[w->seed_count++] = (struct watch_seed){ at, time_ms };
-	else
-		w->failed = true;
+	ARRAY_MORE(w->seed, w->seed_count, w->seed_room);
+	w->seed[w->seed_count++] = (struct watch_seed){ at, time_ms };
 }
 
 /* The lots that a donor announced. Events of a reception need not name the donor again. */
@@ -68,7 +65,7 @@ struct lots {
 	bool has_announcement;       /* among the donor's events, with or without a lot */
 };
 
-static void lot_add(struct wide *w, struct lots *l, const Trac__Event *e)
+static void lot_add(struct lots *l, const Trac__Event *e)
 {
 	char name[TEXT_MAX + 1];
 	if (e->body_case != TRAC__EVENT__BODY_DONATION_ANNOUNCED)
@@ -79,11 +76,9 @@ static void lot_add(struct wide *w, struct lots *l, const Trac__Event *e)
 	ident_scope(e->lot, name);
 	if (hashtable_find(&l->hashes, hash_text(name)) != HASHTABLE_END)
 		return;
-	if (ARRAY_MORE(l->name, l->count, l->room)
-	    && hashtable_add(&l->hashes, hash_text(name)) == 0)
-		memcpy(l->name[l->count++], name, sizeof name);
-	else
-		w->failed = true;
+	ARRAY_MORE(l->name, l->count, l->room);
+	hashtable_add(&l->hashes, hash_text(name));
+	memcpy(l->name[l->count++], name, sizeof name);
 }
 
 /* Adds the events filed under a name. If lots is not NULL, it also collects the lots that they
@@ -99,7 +94,7 @@ static void seeds_named(struct wide *w, enum event_key type, const char *called,
 	candidates_begin(&c, w->index, w->txn, type,
 			 key_prefix(index_store(w->index), type, name, size), 0);
 	c.left = w->query->year ? YEAR_LOOKS_MAX : SEEDS_MAX;
-	while (!w->failed && w->looks > 0 && candidates_next(&c, &at)) {
+	while (w->looks > 0 && candidates_next(&c, &at)) {
 		w->looks--;
 		if (branch_repeats(w->txn, at.log, at.index))
 			continue;
@@ -107,7 +102,7 @@ static void seeds_named(struct wide *w, enum event_key type, const char *called,
 		if (e && event_has_key(e, type, name, size)) {
 			seed_add(w, at, e->time_ms);
 			if (lots)
-				lot_add(w, lots, e);
+				lot_add(lots, e);
 		}
 		unpack_free(e);
 	}
@@ -143,7 +138,7 @@ static void seeds_arrived(struct wide *w, const Trac__Identifier *listed)
 	const uint64_t prefix = key_prefix(index_store(w->index), KEY_VALUE, id.value,
 					   strlen(id.value));
 	candidates_begin(&c, w->index, w->txn, KEY_VALUE, prefix, 0);
-	while (!w->failed && w->looks > 0 && candidates_next(&c, &at)) {
+	while (w->looks > 0 && candidates_next(&c, &at)) {
 		w->looks--;
 		Trac__Event *e = event_at(w->txn, at);
 		if (e && is_arrival(e, &id) && !branch_repeats(w->txn, at.log, at.index))
@@ -159,7 +154,7 @@ static void seeds_arrived(struct wide *w, const Trac__Identifier *listed)
 static void seeds_listed(struct wide *w)
 {
 	const unsigned named = w->seed_count;
-	for (unsigned i = 0; i < named && !w->failed; i++) {
+	for (unsigned i = 0; i < named; i++) {
 		Trac__Event *e = event_at(w->txn, w->seed[i].at);
 		if (e && e->body_case == TRAC__EVENT__BODY_DONATION_ANNOUNCED && !e->n_device) {
 			const Trac__DonationAnnounced *b = e->donation_announced;
@@ -185,7 +180,7 @@ static void seeds_of_donor(struct wide *w)
 	seeds_named(w, KEY_DONOR, w->query->name, &lots);
 	if (lots.has_announcement)
 		seeds_listed(w);
-	for (unsigned i = 0; i < lots.count && !w->failed; i++)
+	for (unsigned i = 0; i < lots.count; i++)
 		seeds_named(w, KEY_LOT, lots.name[i], NULL);
 	free(lots.name);
 	hashtable_clear(&lots.hashes);
@@ -230,9 +225,7 @@ static void seeds_oldest(struct wide *w)
 	const struct wide_query *q = w->query;
 	const unsigned most = q->oldest < SEEDS_MAX ? q->oldest : SEEDS_MAX;
 	w->seed = calloc(most + 1, sizeof *w->seed);
-	w->failed = !w->seed;
-	if (w->seed)
-		w->seed_count = watch_seeds_from(w->txn, q->watch, q->from_ms, w->seed, most + 1);
+	w->seed_count = watch_seeds_from(w->txn, q->watch, q->from_ms, w->seed, most + 1);
 	if (w->seed_count > most)
 		w->out->until_ms = w->seed[--w->seed_count].time_ms;
 }
@@ -251,7 +244,7 @@ static void seeds_find(struct wide *w)
 			seeds_oldest(w);
 		else
 			w->seed_count = watch_seeds(w->txn, w->query->watch, SEEDS_MAX, &w->seed,
-						    &w->out->cut, &w->failed);
+						    &w->out->cut);
 		if (w->query->recipient)
 			seeds_sent_to(w, w->query->recipient);
 		break;
@@ -302,10 +295,10 @@ static bool device_take(struct wide *w)
 		const uint64_t hash = position_hash(c->tied[i].at);
 
 		if (i < closure_own(c) && !c->tied[i].shown)
-			w->failed |= hashtable_add(&w->done, hash) < 0;
+			hashtable_add(&w->done, hash);
 		if (is_in(&w->taken, c->tied[i].at))
 			continue;
-		w->failed |= hashtable_add(&w->taken, hash) < 0;
+		hashtable_add(&w->taken, hash);
 		w->out->at[w->out->count++] = c->tied[i].at;
 	}
 	w->bytes += bytes;
@@ -331,7 +324,6 @@ static void device_find(struct wide *w, struct position at)
 		closure_add_reports(c, w->index, w->txn);
 	w->out->cut = w->out->cut || c->cut;
 	w->looks -= looks - c->looks;
-	w->failed = w->failed || c->failed;
 }
 
 /* An announcement is matched with the arrivals of the next year too, so a certificate needs the
@@ -355,15 +347,16 @@ static bool skip_other_years(struct wide *w)
 		if (!w->query->year || is_near_year(c->tied[i].event, w->query->year))
 			return false;
 	}
-	for (unsigned i = 0; i < closure_own(c); i++)
-		w->failed |= !c->tied[i].shown
-			     && hashtable_add(&w->done, position_hash(c->tied[i].at)) < 0;
+	for (unsigned i = 0; i < closure_own(c); i++) {
+		if (!c->tied[i].shown)
+			hashtable_add(&w->done, position_hash(c->tied[i].at));
+	}
 	return true;
 }
 
 static void devices_find(struct wide *w)
 {
-	for (unsigned i = 0; i < w->seed_count && !w->failed; i++) {
+	for (unsigned i = 0; i < w->seed_count; i++) {
 		if (is_in(&w->done, w->seed[i].at))
 			continue;
 		if (w->looks == 0) {
@@ -378,10 +371,10 @@ static void devices_find(struct wide *w)
 	}
 }
 
-static int wide_init(struct wide *w)
+static void wide_init(struct wide *w)
 {
 	w->out->at = calloc(LOOKUP_WIDE_EVENTS_MAX, sizeof *w->out->at);
-	return closure_init(&w->closure) || !w->out->at ? -1 : 0;
+	closure_init(&w->closure);
 }
 
 int lookup_wide(struct index *x, struct txn *t, const struct wide_query *q,
@@ -391,15 +384,10 @@ int lookup_wide(struct index *x, struct txn *t, const struct wide_query *q,
 			  .looks = q->year ? YEAR_LOOKS_MAX : WIDE_LOOKS_MAX };
 	int rc = 0;
 	*out = (struct found){ 0 };
-	if (wide_init(&w)) {
-		w.failed = true;
-	} else {
-		seeds_find(&w);
-		devices_find(&w);
-	}
-	if (w.failed)
-		rc = fault_set(f, FAULT_LIMIT, "not enough memory for a lookup");
-	else if (txn_failed(t))
+	wide_init(&w);
+	seeds_find(&w);
+	devices_find(&w);
+	if (txn_failed(t))
 		rc = fault_set(f, FAULT_IO, "cannot look up '%.64s': the database is damaged. Run "
 			       "'trac store check'", q->name);
 	if (out->count > 1)

@@ -34,10 +34,7 @@ void closure_search(struct closure *c, enum lookup_purpose purpose, struct index
 struct lookup *lookup_open(enum lookup_purpose purpose, const struct contest *forks)
 {
 	struct lookup *l = calloc(1, sizeof *l);
-	if (!l || closure_init(&l->closure) < 0) {
-		free(l);
-		return NULL;
-	}
+	closure_init(&l->closure);
 	l->purpose = purpose;
 	l->closure.rules = (struct closure_rules){ .without_announced = purpose != LOOKUP_TO_SHOW,
 						   .contest = forks };
@@ -69,21 +66,19 @@ static void list_identifiers(const struct closure *c, struct lookup_identifiers 
 	out->shared_serial = closure_shared_serial(c);
 }
 
-static bool list_events(struct lookup *l)
+static void list_events(struct lookup *l)
 {
 	const struct closure *c = &l->closure;
 	for (unsigned i = 0; i < c->count; i++) {
 		const struct closure_event *e = &c->tied[i];
-		if (!ARRAY_MORE(l->event, i, l->room))
-			return false;
+		ARRAY_MORE(l->event, i, l->room);
 		l->event[i] = (struct lookup_event){ e->at, e->event, e->shown || e->is_foreign,
 						     e->alone, e->names };
 	}
-	return true;
 }
 
-int lookup_run(struct lookup *l, struct index *x, struct txn *t, const struct lookup_query *q,
-	       struct lookup_result *out, struct fault *f)
+void lookup_run(struct lookup *l, struct index *x, struct txn *t, const struct lookup_query *q,
+		struct lookup_result *out)
 {
 	struct closure *c = &l->closure;
 	closure_reset(c);
@@ -92,8 +87,7 @@ int lookup_run(struct lookup *l, struct index *x, struct txn *t, const struct lo
 	if (q->event)
 		closure_add(c, t, q->at, q->event);
 	closure_search(c, l->purpose, x, t);
-	if (c->failed || !list_events(l))
-		return fault_set(f, FAULT_LIMIT, "not enough memory for a lookup");
+	list_events(l);
 	out->event = l->event;
 	out->own_count = closure_own(c);
 	out->disk_count = c->judged;
@@ -104,5 +98,4 @@ int lookup_run(struct lookup *l, struct index *x, struct txn *t, const struct lo
 	out->crowded_id = *c->crowded.value ? &c->crowded : NULL;
 	out->forks = c->rules.contest;
 	out->reads = CLOSURE_LOOKS_MAX - c->looks;
-	return 0;
 }

@@ -40,13 +40,8 @@ int certificates_put(struct private_db *db, const struct issued_certificate *row
 	write_u8(&value, row->is_of_lot);
 	write_bytes(&value, row->donor, strlen(row->donor) + 1);
 	write_bytes(&value, row->claims.data, row->claims.size);
-	int rc = value.failed
-			 ? fault_set(f, FAULT_FULL, "not enough memory")
-			 : sql_run(db,
-				   "INSERT OR REPLACE INTO facts VALUES ('certificate/' || ?, ?)",
-				   SQL_ARGS(sql_text(row->selection),
-					    sql_blob(value.data, value.used)),
-				   f);
+	int rc = sql_run(db, "INSERT OR REPLACE INTO facts VALUES ('certificate/' || ?, ?)",
+			 SQL_ARGS(sql_text(row->selection), sql_blob(value.data, value.used)), f);
 	buffer_clear(&value);
 	if (rc >= 0 && row->key && row->year)
 		rc = sql_run(db,

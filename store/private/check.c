@@ -19,8 +19,8 @@ static int check_pages(struct private_db *db, uint32_t *next, uint32_t count, st
 	uint8_t page[VFS_PAGE_SIZE];
 	sqlite3_file *file = NULL, *wal = vfs_wal(db->sqlite);
 	bool *is_in_wal = calloc(count + 1, sizeof *is_in_wal);
-	int status = is_in_wal ? SQLITE_OK : SQLITE_NOMEM;
-	if (is_in_wal && wal)
+	int status = SQLITE_OK;
+	if (wal)
 		vfs_list_wal_pages(wal, *next, count, is_in_wal);
 	sqlite3_file_control(db->sqlite, "main", SQLITE_FCNTL_FILE_POINTER, (void *)&file);
 	for (uint32_t i = 0; status == SQLITE_OK && i < count; i++) {

@@ -23,7 +23,7 @@ int fact_get_text(struct private_db *db, const char *name, struct buffer *out, s
 	}
 	if (sql_finish(&r, f) < 0)
 		return -1;
-	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory") : found;
+	return buffer_check(out, FAULT_WORDS("the text"), f) < 0 ? -1 : found;
 }
 
 int fact_get_string(struct private_db *db, const char *name, char *out, size_t size,

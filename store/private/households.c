@@ -46,9 +46,8 @@ int household_list(struct private_db *db, const char *text, struct requests *out
 		const char *about = found.at[i].about;
 		if (strncmp(about, topic, strlen(topic)) != 0)
 			continue;
-		rc = ARRAY_MORE(out->at, out->count, out->room)
-			     ? requests_get(db, about + strlen(topic), &out->at[out->count], f)
-			     : fault_set(f, FAULT_FULL, "not enough memory");
+		ARRAY_MORE(out->at, out->count, out->room);
+		rc = requests_get(db, about + strlen(topic), &out->at[out->count], f);
 		out->count += rc > 0;
 	}
 	mentions_clear(&found);

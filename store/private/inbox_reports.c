@@ -86,14 +86,13 @@ int inbox_reports_usage(struct private_db *db, const char *bench, struct inbox_u
 int inbox_reports_list(struct private_db *db, struct inbox_reports *out, struct fault *f)
 {
 	struct sql_rows r;
-	bool has_memory = true;
 	*out = (struct inbox_reports){ 0 };
 	sql_select(&r, db, SELECT_REPORTS "WHERE state < 2 ORDER BY bench, number", NULL);
-	while (sql_next(&r) && (has_memory = ARRAY_MORE(out->at, out->count, out->room)))
+	while (sql_next(&r)) {
+		ARRAY_MORE(out->at, out->count, out->room);
 		read_row(&r, &out->at[out->count++]);
-	if (sql_finish(&r, f) < 0)
-		return -1;
-	return has_memory ? 0 : fault_set(f, FAULT_FULL, "not enough memory");
+	}
+	return sql_finish(&r, f);
 }
 
 int inbox_reports_read(struct private_db *db, int64_t number, struct buffer *out, struct fault *f)
@@ -108,7 +107,7 @@ int inbox_reports_read(struct private_db *db, int64_t number, struct buffer *out
 	}
 	if (sql_finish(&r, f) < 0)
 		return -1;
-	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory") : found;
+	return buffer_check(out, FAULT_WORDS("the file"), f) < 0 ? -1 : found;
 }
 
 int inbox_reports_clear_urgent(struct private_db *db, int64_t number, struct fault *f)

@@ -57,8 +57,7 @@ int journal_rows_keep(struct private_db *db, struct span rows, struct fault *f)
 	int rc = fact_get_text(db, FACT_JOURNAL_ROWS, &all, f);
 	write_bytes(&all, rows.data, rows.size);
 	if (rc >= 0)
-		rc = all.failed ? fault_set(f, FAULT_FULL, "not enough memory")
-				: insert_recipients(db, rows, f);
+		rc = insert_recipients(db, rows, f);
 	if (rc >= 0)
 		rc = sql_run(db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
 			     SQL_ARGS(sql_text(FACT_JOURNAL_ROWS), sql_blob(all.data, all.used)),

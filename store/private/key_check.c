@@ -28,8 +28,8 @@ static int is_contradicted(struct private_db *db, const struct hmac_key *key, st
 		const char use = *sql_column_text(&r, 0);
 		const struct span sealed = sql_column_blob(&r, 1);
 		uint8_t *plain = malloc(sealed.size + 1);
-		has_rows |= plain != NULL;
-		has_opened = plain && hash_key_decrypt(key, use, sealed, plain);
+		has_rows |= true;
+		has_opened = hash_key_decrypt(key, use, sealed, plain);
 		free(plain);
 	}
 	return sql_finish(&r, f) < 0 ? -1 : has_rows && !has_opened;

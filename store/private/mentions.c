@@ -192,8 +192,8 @@ static void select_candidates(struct sql_rows *r, struct private_db *db, enum me
 	sql_select(r, db, sql, *key ? SQL_ARGS(sql_int(source), sql_text(key)) : NULL);
 }
 
-/* Adds one column of the current row if it passes the test. Returns false without memory. */
-static bool add_column(const struct sql_rows *r, const struct source *s, int column,
+/* Adds one column of the current row if it passes the test. */
+static void add_column(const struct sql_rows *r, const struct source *s, int column,
 		       const char *name, mention_test *test, struct mentions *out)
 {
 	char excerpt[NAME_EXCERPT_SIZE] = "";
@@ -205,16 +205,13 @@ static bool add_column(const struct sql_rows *r, const struct source *s, int col
 	}
 	const char *text = is_file ? excerpt : sql_column_text(r, 3 + column);
 	char *values = strdup(text);
-	if (!values)
-		return false;
 	if (s->has_fields)
 		blank_fields(values);
 	const bool passes = is_file ? *excerpt != '\0' : test(values, name);
 	free(values);
 	if (!passes)
-		return true;
-	if (!ARRAY_MORE(out->at, out->count, out->room))
-		return false;
+		return;
+	ARRAY_MORE(out->at, out->count, out->room);
 	const bool has_time = !strcmp(s->day, "time_ms");
 	struct mention *m = &out->at[out->count++];
 	*m = (struct mention){ sql_column_int(r, 0),
@@ -223,7 +220,6 @@ static bool add_column(const struct sql_rows *r, const struct source *s, int col
 			       strdup(has_time ? "" : sql_column_text(r, 1)),
 			       strdup(sql_column_text(r, 2)),
 			       has_time ? sql_column_int(r, 1) : 0 };
-	return m->text && m->day && m->about;
 }
 
 static int find_where(struct private_db *db, enum mention_source source, const char *name,
@@ -231,16 +227,13 @@ static int find_where(struct private_db *db, enum mention_source source, const c
 {
 	const struct source *s = &sources[source];
 	struct sql_rows r;
-	bool has_memory = true;
 	*out = (struct mentions){ 0 };
 	select_candidates(&r, db, source, name, where);
-	while (has_memory && sql_next(&r)) {
-		for (int i = 0; has_memory && s->column[i]; i++)
-			has_memory = add_column(&r, s, i, name, test, out);
+	while (sql_next(&r)) {
+		for (int i = 0; s->column[i]; i++)
+			add_column(&r, s, i, name, test, out);
 	}
-	if (sql_finish(&r, f) < 0)
-		return -1;
-	return has_memory ? 0 : fault_set(f, FAULT_FULL, "not enough memory");
+	return sql_finish(&r, f);
 }
 
 int mentions_find(struct private_db *db, enum mention_source source, const char *name,
@@ -289,8 +282,6 @@ static int overwrite(struct private_db *db, const struct source *s, const struct
 		     const char *name, struct fault *f)
 {
 	char sql[SQL_SIZE], *cut = strdup(m->text);
-	if (!cut)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	if (s->has_fields)
 		blank_fields(cut);
 	name_cut_text(name, cut, true);

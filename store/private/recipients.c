@@ -34,9 +34,9 @@ static int select_rows(struct private_db *db, const char *sql, const struct sql_
 		       struct recipient_list *list, struct fault *f)
 {
 	struct sql_rows r;
-	bool has_room = true;
 	sql_select(&r, db, sql, args);
-	while (sql_next(&r) && (has_room = ARRAY_MORE(list->one, list->count, list->room))) {
+	while (sql_next(&r)) {
+		ARRAY_MORE(list->one, list->count, list->room);
 		const struct span id = sql_column_blob(&r, 0);
 		list->last_number = sql_column_int(&r, 3);
 		if (id.size != EVENT_ID_SIZE)
@@ -46,9 +46,7 @@ static int select_rows(struct private_db *db, const char *sql, const struct sql_
 		row->month = (uint16_t)sql_column_int(&r, 1);
 		row->is_leaving = sql_column_int(&r, 2) != 0;
 	}
-	if (sql_finish(&r, f) < 0)
-		return -1;
-	return has_room ? 0 : fault_set(f, FAULT_FULL, "not enough memory for recipients");
+	return sql_finish(&r, f);
 }
 
 int recipient_list_all(struct private_db *db, struct recipient_list *list, struct fault *f)
@@ -130,7 +128,7 @@ int recipient_get_sealed(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
 	}
 	if (sql_finish(&r, f) < 0)
 		return -1;
-	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory for recipients") : found;
+	return buffer_check(out, FAULT_WORDS("the event"), f) < 0 ? -1 : found;
 }
 
 /* A row without its keys could not be found or erased. A savepoint would prevent that too, but it

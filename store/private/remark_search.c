@@ -73,10 +73,6 @@ static int search(struct private_db *db, enum mention_source source, const char 
 		out->device[i] = strdup(device);
 		out->text[i] = strdup(text);
 		out->is_reservation[out->count++] = source != MENTION_NOTE;
-		if (!out->device[i] || !out->text[i]) {
-			rc = fault_set(f, FAULT_IO, "not enough memory");
-			break;
-		}
 	}
 	return sql_finish(&r, f) < 0 ? -1 : rc;
 }

@@ -73,19 +73,18 @@ int removals_record(struct private_db *db, int64_t digest, struct fault *f)
 int removals_list(struct private_db *db, struct removals *out, struct fault *f)
 {
 	struct sql_rows r;
-	bool has_memory = true;
 	*out = (struct removals){ 0 };
 	sql_select(&r, db,
 		   "SELECT CAST(substr(name, 9) AS INTEGER), value, name GLOB '*/due' FROM facts "
 		   "WHERE " IS_REMOVAL " ORDER BY 1",
 		   NULL);
-	while (sql_next(&r) && (has_memory = ARRAY_MORE(out->at, out->count, out->room)))
+	while (sql_next(&r)) {
+		ARRAY_MORE(out->at, out->count, out->room);
 		out->at[out->count++] = (struct removal){ sql_column_int(&r, 0),
 							  sql_column_int(&r, 1),
 							  sql_column_int(&r, 2) };
-	if (sql_finish(&r, f) < 0)
-		return -1;
-	return has_memory ? 0 : fault_set(f, FAULT_FULL, "not enough memory");
+	}
+	return sql_finish(&r, f);
 }
 
 int removals_contain(struct private_db *db, int64_t digest, struct fault *f)

@@ -239,9 +239,8 @@ static int list_selected(struct private_db *db, const char *sql, const struct sq
 		return -1;
 	sql_select(&r, db, sql, args);
 	while (found >= 0 && sql_next(&r)) {
-		found = ARRAY_MORE(out->at, out->count, out->room)
-				? requests_get(db, sql_column_text(&r, 0), &out->at[out->count], f)
-				: fault_set(f, FAULT_FULL, "not enough memory");
+		ARRAY_MORE(out->at, out->count, out->room);
+		found = requests_get(db, sql_column_text(&r, 0), &out->at[out->count], f);
 		out->count += found > 0;
 	}
 	return private_end(db, sql_finish(&r, f) < 0 || found < 0 ? -1 : 0, f);

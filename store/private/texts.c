@@ -55,10 +55,6 @@ static struct text_row *copy_row(struct texts *t, const struct sql_rows *r)
 	const char *key = sql_column_text(r, 1), *text = sql_column_text(r, 2);
 	const size_t key_size = strlen(key) + 1, text_size = strlen(text) + 1;
 	struct text_row *row = malloc(sizeof *row + key_size + text_size);
-	if (!row) {
-		fault_set(&t->fault, FAULT_FULL, "not enough memory");
-		return NULL;
-	}
 	*row = (struct text_row){ .id = sql_column_int(r, 0), .allocated_before = t->allocated };
 	row->key = memcpy(row + 1, key, key_size);
 	row->text = memcpy(row->key + key_size, text, text_size);
@@ -102,8 +98,7 @@ static bool load_keys(struct texts *t, int64_t last_id)
 	sql_select(&r, t->db, "SELECT id, key FROM text_keys WHERE id > ? ORDER BY id LIMIT ?",
 		   SQL_ARGS(sql_int(t->last_hashed), sql_int(LOAD_ROWS_MAX)));
 	while (sql_next(&r)) {
-		if (hashtable_add(&t->keys, keyed_hash_text(sql_column_text(&r, 1))) < 0)
-			break;
+		hashtable_add(&t->keys, keyed_hash_text(sql_column_text(&r, 1)));
 		t->last_hashed = sql_column_int(&r, 0);
 	}
 	return sql_finish(&r, &t->fault) >= 0 && t->last_hashed >= last_id;

@@ -64,8 +64,7 @@ void redaction_destroy(struct redaction *r)
 static void read_new_logs(struct redaction *r, struct txn *t)
 {
 	const uint32_t first = r->logs, last = log_last(t);
-	if (!ARRAY_EXTEND(r->log, r->logs, last + 1))
-		return;
+	ARRAY_EXTEND(r->log, r->logs, last + 1);
 	for (uint32_t log = first; log <= last; log++) {
 		const uint64_t saved = progress_get(t, PROGRESS_REDACTED, log);
 		r->log[log].saved = saved;

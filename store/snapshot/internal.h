@@ -31,12 +31,12 @@ struct past {
 bool past_is_late(const struct past *p);
 
 /* Call it after the last bound: orders the logs, and gives each entry a bit. */
-int past_prepare(struct past *p, struct fault *f);
+void past_prepare(struct past *p);
 /* True if the entry counts, and its device was not folded yet. */
 bool past_is_due(const struct past *p, struct txn *t, struct position at);
 /* Folds the device of an event into p->closure and adds what it contributes to tally. Takes the
  * event. to remembers devices that are too large; it may be NULL. */
-int past_device(struct past *p, struct txn *t, struct txn *to, const struct figures_rules *rules,
-		struct position at, Trac__Event *e, struct tally *tally, struct fault *f);
+void past_device(struct past *p, struct txn *t, struct txn *to, const struct figures_rules *rules,
+		 struct position at, Trac__Event *e, struct tally *tally);
 
 #endif

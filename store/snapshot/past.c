@@ -91,11 +91,7 @@ struct past *past_create(struct store *s, struct index *x, const char *dir, bool
 			 struct fault *f)
 {
 	struct past *p = calloc(1, sizeof *p);
-	if (!p || !(p->lookup = lookup_open(LOOKUP_AT_SNAPSHOT, &p->bound))) {
-		free(p);
-		fault_set(f, FAULT_FULL, "not enough memory for the indicators");
-		return NULL;
-	}
+	p->lookup = lookup_open(LOOKUP_AT_SNAPSHOT, &p->bound);
 	p->store = s;
 	p->index = x;
 	p->lists = lists;
@@ -144,17 +140,14 @@ static uint64_t common_size(struct txn *t, uint32_t branch, uint64_t size)
 	return least;
 }
 
-static int bound_add(struct past *p, uint32_t log, uint64_t from, uint64_t to, struct fault *f)
+static void bound_add(struct past *p, uint32_t log, uint64_t from, uint64_t to)
 {
 	struct contest *c = &p->bound;
 	if (from >= to)
-		return 0;
-	if (!ARRAY_MORE(c->row, c->count, c->room))
-		return fault_set(f, FAULT_FULL, "not enough memory to compute the indicators of an "
-						"earlier snapshot");
+		return;
+	ARRAY_MORE(c->row, c->count, c->room);
 	c->row[c->count++] = (struct contested){ log, from, to };
 	p->entries += to - from;
-	return 0;
 }
 
 static int not_here(struct txn *t, uint32_t log, const char *origin, const struct log_end *end,
@@ -177,13 +170,16 @@ int past_bound(struct past *p, struct txn *t, const char *origin, const struct l
 	       struct fault *f)
 {
 	const uint32_t log = log_find(t, origin), branch = log ? branch_find(t, log) : 0;
-	if (is_at(t, log, end))
-		return bound_add(p, log, 0, end->size, f);
+	if (is_at(t, log, end)) {
+		bound_add(p, log, 0, end->size);
+		return 0;
+	}
 	if (!is_at(t, branch, end))
 		return not_here(t, log, origin, end, f);
 	const uint64_t common = common_size(t, branch, end->size);
-	return bound_add(p, log, 0, common, f) || bound_add(p, branch, common, end->size, f) ? -1
-		: 0;
+	bound_add(p, log, 0, common);
+	bound_add(p, branch, common, end->size);
+	return 0;
 }
 
 /* --- counting --- */
@@ -209,22 +205,19 @@ bool past_is_late(const struct past *p)
 	return p->clock_ms && p->clock_ms() >= p->end_ms;
 }
 
-int past_prepare(struct past *p, struct fault *f)
+void past_prepare(struct past *p)
 {
 	uint64_t bits = 0;
 	if (p->done)
-		return 0;
+		return;
 	contest_sort(&p->bound);
 	p->first = calloc(p->bound.count + 1, sizeof *p->first);
 	p->done = calloc(1, p->entries / 8 + 1);
-	if (!p->first || !p->done)
-		return fault_set(f, FAULT_FULL, "not enough memory for the indicators");
 	for (unsigned i = 0; i < p->bound.count; i++) {
 		p->first[i] = bits;
 		bits += p->bound.row[i].to - p->bound.row[i].from;
 	}
 	p->at = p->bound.count ? p->bound.row[0].from : 0;
-	return 0;
 }
 
 static uint64_t bit_of(const struct past *p, struct txn *t, struct position at)
@@ -247,33 +240,34 @@ static bool stop_at_large(void *ctx, const struct ident *id, struct position at)
 }
 
 /* The indicators of a snapshot are lower bounds if a device is too large to count. */
-static int note_large(const struct lookup_result *c, struct txn *t, struct txn *to,
-		      const struct figures_rules *rules, struct fault *f)
+static void note_large(const struct lookup_result *c, struct txn *t, struct txn *to,
+		       const struct figures_rules *rules)
 {
 	struct watches large = { 0 };
-	const int rc = (c->limit == LOOKUP_KNOWN_LARGE) ? 0
-							: device_watch_large(c, t, rules, &large);
+	if (c->limit != LOOKUP_KNOWN_LARGE)
+		device_watch_large(c, t, rules, &large);
 	device_mark_large(c, to);
 	watches_replace(to, &(struct watches){ 0 }, &large);
 	watches_clear(&large);
-	return rc ? fault_set(f, FAULT_FULL, "not enough memory to count devices") : 0;
 }
 
-int past_device(struct past *p, struct txn *t, struct txn *to, const struct figures_rules *rules,
-		struct position at, Trac__Event *e, struct tally *tally, struct fault *f)
+void past_device(struct past *p, struct txn *t, struct txn *to, const struct figures_rules *rules,
+		 struct position at, Trac__Event *e, struct tally *tally)
 {
 	const struct lookup_query q = { at, e, to ? stop_at_large : NULL, to };
 	const struct lookup_result *c = &p->closure;
-	if (lookup_run(p->lookup, p->index, t, &q, &p->closure, f) < 0)
-		return -1;
-	if (c->limit)
-		return to ? note_large(c, t, to, rules, f) : 0;
+	lookup_run(p->lookup, p->index, t, &q, &p->closure);
+	if (c->limit) {
+		if (to)
+			note_large(c, t, to, rules);
+		return;
+	}
 	for (unsigned i = 0; i < c->own_count; i++) {
 		const uint64_t bit = bit_of(p, t, c->event[i].at);
 		if (!c->event[i].is_context)
 			p->done[bit / 8] |= (uint8_t)(1 << bit % 8);
 	}
-	return device_contribute(c, t, rules, tally, f);
+	device_contribute(c, t, rules, tally);
 }
 
 /* Writes what the device of an event adds: the changes from the first-th on. */
@@ -283,7 +277,7 @@ static int device_list(struct txn *to, struct position at, const struct tally *a
 	struct tally own = { .count = all->count - first, .change = all->change + first };
 	uint8_t key[1 + ENTRY_KEY_SIZE] = { ROW_CONTRIBUTIONS };
 	struct buffer row;
-	if (all->failed || !own.count)
+	if (!own.count)
 		return 0;
 	buffer_init(&row, LIST_BYTES_MAX);
 	tally_sort(&own);
@@ -292,7 +286,7 @@ static int device_list(struct txn *to, struct position at, const struct tally *a
 	if (row.used)
 		txn_put(to, TABLE_DEVICES, (struct span){ key, sizeof key },
 			(struct span){ row.data, row.used });
-	const int rc = row.failed ? fault_set(f, FAULT_LIMIT, "not enough memory to count a device") : 0;
+	const int rc = buffer_check(&row, FAULT_WORDS("the row of the database"), f);
 	buffer_clear(&row);
 	return rc;
 }
@@ -312,7 +306,7 @@ static int fold_next(struct past *p, struct txn *t, struct txn *to,
 			return -1;
 		Trac__Event *e = event_open(entry, &ignored);
 		if (e && !event_is_mere_announcement(e))
-			rc = past_device(p, t, to, rules, at, e, tally, f);
+			past_device(p, t, to, rules, at, e, tally);
 		else
 			unpack_free(e);
 		if (!rc && p->lists)
@@ -330,8 +324,7 @@ int64_t past_fold(struct past *p, const struct figures_rules *rules, unsigned ma
 	struct tally tally = { 0 };
 	struct txn *t, *to;
 	int rc = 0;
-	if (past_prepare(p, f) < 0)
-		return -1;
+	past_prepare(p);
 	t = txn_begin(p->store, false, f);
 	to = t ? txn_begin(p->counters, true, f) : NULL;
 	if (!to) {
@@ -347,8 +340,6 @@ int64_t past_fold(struct past *p, const struct figures_rules *rules, unsigned ma
 	struct summaries summaries = { 0 };
 	tally_apply(&tally, to, &summaries);
 	summaries_write(&summaries, to);
-	if (!rc && tally.failed)
-		rc = fault_set(f, FAULT_FULL, "not enough memory to count devices");
 	tally_clear(&tally);
 	txn_abort(t);
 	if (rc)

@@ -10,32 +10,26 @@
 
 /* --- the entries that count for one horizon only --- */
 
-static int range_add(struct past_pair *p, uint32_t log, uint64_t from, uint64_t to, struct fault *f)
+static void range_add(struct past_pair *p, uint32_t log, uint64_t from, uint64_t to)
 {
 	if (from >= to)
-		return 0;
-	if (!ARRAY_MORE(p->range, p->count, p->room))
-		return fault_set(f, FAULT_FULL, "not enough memory to compare snapshots");
+		return;
+	ARRAY_MORE(p->range, p->count, p->room);
 	p->range[p->count++] = (struct past_range){ log, from, to };
 	p->left += to - from;
-	return 0;
 }
 
 /* Adds what has a row in a and not in b. */
-static int only_in(struct past_pair *p, const struct past *a, const struct past *b, struct fault *f)
+static void only_in(struct past_pair *p, const struct past *a, const struct past *b)
 {
 	for (unsigned i = 0; i < a->bound.count; i++) {
 		const struct contested *one = &a->bound.row[i];
 		const struct contested *other = contest_row(&b->bound, one->log);
 		const struct contested none = { one->log, one->from, one->from };
 		other = other ? other : &none;
-		if (range_add(p, one->log, one->from, other->from < one->to ? other->from
-			      : one->to, f) ||
-		    range_add(p, one->log, other->to > one->from ? other->to : one->from, one->to,
-			      f))
-			return -1;
+		range_add(p, one->log, one->from, other->from < one->to ? other->from : one->to);
+		range_add(p, one->log, other->to > one->from ? other->to : one->from, one->to);
 	}
-	return 0;
 }
 
 static bool is_valid(const struct figures_rules *r, const char *origin, uint64_t index)
@@ -45,8 +39,7 @@ static bool is_valid(const struct figures_rules *r, const char *origin, uint64_t
 }
 
 /* Adds the entries of both that a revocation made void in between: all from some entry on. */
-static int revoked_in(struct past_pair *p, struct txn *t, const struct contested *one,
-		      struct fault *f)
+static void revoked_in(struct past_pair *p, struct txn *t, const struct contested *one)
 {
 	const struct contested *other = contest_row(&p->b->bound, one->log);
 	uint64_t from = one->from, to = other && other->to < one->to ? other->to : one->to,
@@ -54,7 +47,7 @@ static int revoked_in(struct past_pair *p, struct txn *t, const struct contested
 	char origin[ORIGIN_MAX + 1];
 	if (!other || from >= to || !log_origin(t, one->log, origin) ||
 	    is_valid(&p->rules_a, origin, to - 1) == is_valid(&p->rules_b, origin, to - 1))
-		return 0;
+		return;
 	while (from < to) {
 		const uint64_t middle = from + (to - from) / 2;
 		if (is_valid(&p->rules_a, origin, middle) == is_valid(&p->rules_b, origin, middle))
@@ -62,21 +55,18 @@ static int revoked_in(struct past_pair *p, struct txn *t, const struct contested
 		else
 			to = middle;
 	}
-	return range_add(p, one->log, from, end, f);
+	range_add(p, one->log, from, end);
 }
 
-static int past_diff_begin(struct past_pair *p, struct txn *t, struct fault *f)
+static void past_diff_begin(struct past_pair *p, struct txn *t)
 {
-	if (past_prepare(p->a, f) < 0 || past_prepare(p->b, f) < 0 || only_in(p, p->a, p->b,
-									      f) < 0 ||
-	    only_in(p, p->b, p->a, f) < 0)
-		return -1;
-	for (unsigned i = 0; i < p->a->bound.count; i++) {
-		if (revoked_in(p, t, &p->a->bound.row[i], f) < 0)
-			return -1;
-	}
+	past_prepare(p->a);
+	past_prepare(p->b);
+	only_in(p, p->a, p->b);
+	only_in(p, p->b, p->a);
+	for (unsigned i = 0; i < p->a->bound.count; i++)
+		revoked_in(p, t, &p->a->bound.row[i]);
 	p->begun = true;
-	return 0;
 }
 
 /* --- one device --- */
@@ -95,45 +85,40 @@ struct work {
 	struct fault *fault;
 };
 
-static int event_add(struct work *w, struct position at, struct fault *f)
+static void event_add(struct work *w, struct position at)
 {
 	struct past_change *c = &w->change;
 	if (hashtable_find(&w->known, position_hash(at)) != HASHTABLE_END)
-		return 0;
-	if (!ARRAY_MORE(c->event, c->events, w->event_room) ||
-	    hashtable_add(&w->known, position_hash(at)) < 0)
-		return fault_set(f, FAULT_FULL, "not enough memory to compare a device");
+		return;
+	ARRAY_MORE(c->event, c->events, w->event_room);
+	hashtable_add(&w->known, position_hash(at));
 	c->event[c->events++] = (struct past_event){
 		.at = at, .before = contest_counts(&w->pair->a->bound, w->txn, at),
 		.after = contest_counts(&w->pair->b->bound, w->txn, at),
 	};
-	return 0;
 }
 
 /* Folds the device of an event at one horizon, unless it was. sign: of its contributions. */
-static int fold(struct work *w, struct past *at_one, const struct figures_rules *rules,
-		struct position at, int sign, struct fault *f)
+static void fold(struct work *w, struct past *at_one, const struct figures_rules *rules,
+		 struct position at, int sign)
 {
 	struct fault ignored;
 	struct span entry;
 	const unsigned first = w->tally.count;
 	if (!past_is_due(at_one, w->txn, at) || !log_entry(w->txn, at.log, at.index, &entry))
-		return 0;
+		return;
 	Trac__Event *e = event_open(entry, &ignored);
 	if (!e || event_is_mere_announcement(e)) {
 		unpack_free(e);
-		return 0;
+		return;
 	}
-	if (past_device(at_one, w->txn, NULL, rules, at, e, &w->tally, f) < 0)
-		return -1;
+	past_device(at_one, w->txn, NULL, rules, at, e, &w->tally);
 	for (unsigned i = first; i < w->tally.count; i++)
 		w->tally.change[i].sign = sign;
 	for (unsigned i = 0; i < at_one->closure.count; i++) {
-		if (!at_one->closure.event[i].is_context
-		    && event_add(w, at_one->closure.event[i].at, f) < 0)
-			return -1;
+		if (!at_one->closure.event[i].is_context)
+			event_add(w, at_one->closure.event[i].at);
 	}
-	return 0;
 }
 
 static bool is_same_cell(const struct cell_change *a, const struct cell_change *b)
@@ -142,7 +127,7 @@ static bool is_same_cell(const struct cell_change *a, const struct cell_change *
 }
 
 /* Leaves out what counts at both: the sums of each cell over the sorted changes. */
-static int cells_find(struct work *w, struct fault *f)
+static void cells_find(struct work *w)
 {
 	struct past_change *c = &w->change;
 	tally_sort(&w->tally);
@@ -161,34 +146,30 @@ static int cells_find(struct work *w, struct fault *f)
 		struct cell_change sum = *first;
 		sum.number = gone ? -number : number;
 		sum.amount = gone ? -amount : amount;
-		if (!ARRAY_MORE(c->cell, c->cells, w->cell_room))
-			return fault_set(f, FAULT_FULL, "not enough memory to compare a device");
+		ARRAY_MORE(c->cell, c->cells, w->cell_room);
 		c->cell[c->cells].gone = gone;
 		c->cells += change_read(&sum, &c->cell[c->cells].cell);
 	}
-	return w->tally.failed ? fault_set(f, FAULT_FULL, "not enough memory to compare a device") : 0;
 }
 
 /* Folds the device of an entry at both horizons, with all that it was joined with at either. */
 static int compare(void *work, struct position at)
 {
 	struct work *w = work;
-	struct fault *f = w->fault;
 	struct past_pair *p = w->pair;
-	int rc = 0;
 	w->change.cells = w->change.events = w->tally.count = 0;
 	hashtable_cut(&w->known, 0);
 	if (!past_is_due(p->a, w->txn, at) && !past_is_due(p->b, w->txn, at))
 		return 0;
-	rc = event_add(w, at, f);
-	for (unsigned i = 0; rc == 0 && i < w->change.events; i++) {
+	event_add(w, at);
+	for (unsigned i = 0; i < w->change.events; i++) {
 		const struct position one = w->change.event[i].at;
-		rc = fold(w, p->a, &p->rules_a, one, -1, f) || fold(w, p->b, &p->rules_b, one, 1,
-								    f);
+		fold(w, p->a, &p->rules_a, one, -1);
+		fold(w, p->b, &p->rules_b, one, 1);
 	}
-	if (rc == 0)
-		rc = event_add(w, w->entry, f) || cells_find(w, f);
-	return rc ? -1 : w->change.cells ? w->visit(w->ctx, w->txn, &w->change) : 0;
+	event_add(w, w->entry);
+	cells_find(w);
+	return w->change.cells ? w->visit(w->ctx, w->txn, &w->change) : 0;
 }
 
 /* Compares the device of an entry, and the devices of a list with terms that it is or corrects. */
@@ -211,7 +192,9 @@ int64_t past_diff(struct past_pair *p, unsigned max,
 {
 	struct work w = { .pair = p, .txn = txn_begin(p->a->store, false, f),
 			  .visit = visit, .ctx = ctx, .fault = f };
-	int rc = !w.txn ? -1 : p->begun ? 0 : past_diff_begin(p, w.txn, f);
+	int rc = w.txn ? 0 : -1;
+	if (w.txn && !p->begun)
+		past_diff_begin(p, w.txn);
 	for (; rc == 0 && max > 0 && p->count > 0; max--) {
 		struct past_range *last = &p->range[p->count - 1];
 		const uint64_t index = emptied_copy(w.txn, last->log, last->from);

@@ -49,13 +49,14 @@ static struct merge *merge_begin(struct txn *t)
 	struct runs all = { 0 };
 	uint64_t keys = 0;
 	runs_read(&all, t);
-	if (m)
-		m->count = choose(&all, m->from);
+	m->count = choose(&all, m->from);
 	runs_clear(&all);              /* nobody has looked a key up: no filter was found */
-	for (unsigned i = 0; m && i < m->count; i++)
+	for (unsigned i = 0; i < m->count; i++)
 		keys += m->from[i].keys;
-	if (m && m->count > 0 && run_begin(&m->to, t, m->from[0].level + 1u, keys) == 0)
+	if (m->count > 0) {
+		run_begin(&m->to, t, m->from[0].level + 1u, keys);
 		return m;
+	}
 	merge_drop(&m);
 	return NULL;
 }
@@ -88,7 +89,7 @@ static void merge_strings(struct merge *m, struct txn *t, unsigned pages)
 		buffer_reset(&ahead);
 		read_ahead(m, t, &ahead);
 		if (ahead.failed) {
-			fault_set(&f, FAULT_LIMIT, "not enough memory to write the index");
+			buffer_check(&ahead, FAULT_WORDS("the row of the database"), &f);
 			txn_fail(t, &f);
 			break;
 		}

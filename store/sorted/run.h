@@ -93,9 +93,8 @@ struct run_writer {
 	size_t used, first_size, last_size;
 	uint8_t page[RUN_PAGE], first[SORTED_MAX], last[SORTED_MAX];
 };
-/* keys: how many different ones there are at most. -1: no memory, and the transaction has failed.
- * */
-int run_begin(struct run_writer *w, struct txn *t, unsigned level, uint64_t keys);
+/* keys: how many different ones there are at most. */
+void run_begin(struct run_writer *w, struct txn *t, unsigned level, uint64_t keys);
 /* Strings come in order; one that comes twice is written once. */
 void run_add(struct run_writer *w, struct span string);
 /* Writes at most so many pages of what is left, then the run is there. Returns whether it is. */

@@ -31,9 +31,8 @@ static size_t page_add(uint8_t page[RUN_PAGE], size_t used, struct span before, 
 	return used + size + string.size - same;
 }
 
-int run_begin(struct run_writer *w, struct txn *t, unsigned level, uint64_t keys)
+void run_begin(struct run_writer *w, struct txn *t, unsigned level, uint64_t keys)
 {
-	struct fault f;
 	memset(w, 0, offsetof(struct run_writer, page));
 	w->txn = t;
 	w->run.id = run_number(t);
@@ -41,10 +40,6 @@ int run_begin(struct run_writer *w, struct txn *t, unsigned level, uint64_t keys
 	w->run.low = UINT64_MAX;
 	w->run.filters = filter_pages(keys);
 	w->filter = calloc(w->run.filters, FILTER_PAGE);
-	if (w->filter)
-		return 0;
-	fault_set(&f, FAULT_LIMIT, "not enough memory to write the index");
-	return txn_fail(t, &f);
 }
 
 static void page_write(struct run_writer *w)

@@ -120,12 +120,7 @@ void runs_read(struct runs *r, struct txn *t)
 	while (walk_next(&w, &key, &value)) {
 		if (key.size != 8 || value.size != RUN_ROW + GUARD_SIZE)
 			continue;
-		if (!ARRAY_MORE(r->run, r->count, r->room)) {
-			struct fault f;
-			fault_set(&f, FAULT_LIMIT, "not enough memory for the index");
-			txn_fail(t, &f);
-			break;
-		}
+		ARRAY_MORE(r->run, r->count, r->room);
 		r->run[r->count++] = run_from(key, value);
 	}
 	walk_end(&w);

@@ -22,12 +22,7 @@ void sorted_begin_over(struct sorted_walk *w, struct run *run, unsigned count,
 	for (unsigned i = 0; i < count; i++) {
 		if (has_key && !filter_may_have(t, &run[i], &key))
 			continue;
-		if (!ARRAY_MORE(w->run, w->count, w->room)) {
-			struct fault f;
-			fault_set(&f, FAULT_LIMIT, "not enough memory to search the index");
-			txn_fail(t, &f);
-			return;
-		}
+		ARRAY_MORE(w->run, w->count, w->room);
 		run_seek(&w->run[w->count++], t, run[i].id,
 			 span_compare(from, prefix) > 0 ? from : prefix);
 	}
@@ -100,8 +95,7 @@ void sorted_write(struct txn *t, uint64_t keys, sorted_source *next, void *ctx)
 {
 	struct run_writer w;
 	struct span string;
-	if (run_begin(&w, t, 0, keys) < 0)
-		return;
+	run_begin(&w, t, 0, keys);
 	while (!txn_failed(t) && next(ctx, &string))
 		run_add(&w, string);
 	run_end(&w, UINT32_MAX);

@@ -169,15 +169,9 @@ void held_put(struct txn *t, struct span key, struct buffer *lives)
 void held_remove(struct txn *t, struct span key)
 {
 	struct span row;
-	struct fault f;
 	if (!txn_get(t, TABLE_DEVICES, key, &row))
 		return;
 	uint8_t *copy = malloc(row.size + 1);
-	if (!copy) {
-		fault_set(&f, FAULT_LIMIT, "not enough memory to count a device");
-		txn_fail(t, &f);
-		return;
-	}
 	memcpy(copy, row.data, row.size);
 	change_indexes(t, key, guard_cut((struct span){ copy, row.size }), false);
 	txn_delete(t, TABLE_DEVICES, key);

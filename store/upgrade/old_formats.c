@@ -221,14 +221,12 @@ static int import_line(const struct old_format *format, struct old_import *x, st
 	const uint8_t *zero = memrchr(line.data, 0, line.size);
 	const size_t skipped = zero ? (size_t)(zero + 1 - line.data) : 0;
 	char *text = strndup((const char *)line.data + skipped, line.size - skipped);
-	if (!text)
-		return fault_set(x->fault, FAULT_FULL, "not enough memory");
 	if (zero)
 		x->tray = 0;
 	const bool is_whole = !zero
 			      || (format->line_pattern
 				  && fnmatch(format->line_pattern, text, FNM_EXTMATCH) == 0);
-	const int rc = is_whole && *text ? format->line(x, text) : 1;
+	const int rc = is_whole ? format->line(x, text) : 1;
 	x->is_damaged |= zero || rc == 0;
 	free(text);
 	return rc < 0 ? -1 : 0;
@@ -264,8 +262,7 @@ static int import_answer(struct old_import *x, const char *topic, const char *ke
 		content.size--;
 	char *hash = strndup(key, strcspn(key, "."));
 	char *value = strndup((const char *)content.data, content.size);
-	const int rc = hash && value ? saved_answers_set(x->db, topic, hash, value, x->fault)
-				     : fault_set(x->fault, FAULT_FULL, "not enough memory");
+	const int rc = saved_answers_set(x->db, topic, hash, value, x->fault);
 	free(hash);
 	free(value);
 	return rc;

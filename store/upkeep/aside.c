@@ -117,10 +117,8 @@ static int copy_step(struct store *s, struct index *x, uint32_t from, uint64_t f
 		entry = (struct span){ b.data + at, size[i] };
 		log_append(t, to, &entry, 1, NULL);
 	}
-	if (b.failed) {
+	if (buffer_check(&b, FAULT_WORDS("the list"), f) < 0)
 		txn_abort(t);
-		fault_set(f, FAULT_FULL, "not enough memory to move %u entries", count);
-	}
 	int rc = b.failed ? -1 : txn_commit(t, f);
 	buffer_clear(&b);
 	return rc;

@@ -88,7 +88,7 @@ int backup_describe(struct store *s, const struct verifier *own, struct buffer *
 	}
 	write_u8(out, 0);
 	txn_abort(t);
-	return rc == 0 && out->failed ? fault_set(f, FAULT_LIMIT, "not enough memory") : rc;
+	return rc < 0 ? -1 : buffer_check(out, FAULT_WORDS("the list"), f);
 }
 
 /* Takes a line apart: a name, a number, and the rest. */

@@ -118,10 +118,6 @@ static int check_tables(struct checker *c, struct fault *f)
 	check_arrivals(c, t);
 	c->indexed = calloc((size_t)c->logs + 1, sizeof *c->indexed);
 	c->claimed = calloc(c->arrivals / 8 + 1, 1);
-	if (!c->indexed || !c->claimed) {
-		txn_abort(t);
-		return fault_set(f, FAULT_LIMIT, "not enough memory to check %u logs", c->logs);
-	}
 	for (uint32_t log = 1; log <= c->logs; log++)
 		check_known(c, t, log);
 	check_strays(c, t, TABLE_RUNS, "runs");

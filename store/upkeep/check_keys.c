@@ -38,11 +38,10 @@ struct check_keys *check_keys_create(struct store *s, const struct verifier *aut
 	char network[NETWORK_MAX + 1] = "";
 	if (slash && slash - authority->name <= NETWORK_MAX)
 		memcpy(network, authority->name, (size_t)(slash - authority->name));
-	if (k)
-		k->registry = registry_create(network, authority->key);
-	if (!k || !k->registry) {
+	k->registry = registry_create(network, authority->key);
+	if (!k->registry) {
 		check_keys_destroy(k);
-		fault_set(f, FAULT_LIMIT, "not enough memory for the members of '%s'", network);
+		fault_words(f, FAULT_CONFIG, registry_refusal);
 		return NULL;
 	}
 	k->own = own;

@@ -10,8 +10,8 @@
 
 struct check_keys;
 
-/* Borrows both keys. own is NULL, or the key named by the own log. NULL: no memory, or the name of
- * the authority's key contains no network. */
+/* Borrows both keys. own is NULL, or the key named by the own log. NULL: the name of the
+ * authority's key contains no network. */
 struct check_keys *check_keys_create(struct store *s, const struct verifier *authority,
 				     const struct verifier *own, struct fault *f);
 void check_keys_destroy(struct check_keys *k);   /* NULL is allowed */

@@ -175,7 +175,7 @@ static int collect_rows(void *visit, const struct journal_record *r, bool follow
 	(void)follows_damage;
 	if (replay_find_need(v->txn, r) != REPLAY_NOTHING)
 		write_bytes(&v->copy->rows, r->rows.data, r->rows.size);
-	return v->copy->rows.failed ? fault_set(f, FAULT_FULL, "not enough memory") : 0;
+	return buffer_check(&v->copy->rows, FAULT_WORDS("the row of the database"), f);
 }
 
 static int append_entries(void *visit, const struct journal_record *r, bool follows_damage,

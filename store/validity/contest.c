@@ -102,12 +102,10 @@ static int lead(struct contest *c, struct txn *t, struct fork *k, const struct l
 	return 0;
 }
 
-static int contest_add(struct contest *c, struct contested row)
+static void contest_add(struct contest *c, struct contested row)
 {
-	if (!ARRAY_MORE(c->row, c->count, c->room))
-		return -1;
+	ARRAY_MORE(c->row, c->count, c->room);
 	c->row[c->count++] = row;
-	return 0;
 }
 
 static int fork_open(struct txn *t, uint32_t log, struct fork *k, struct fault *f)
@@ -157,8 +155,9 @@ static int add_fork(struct contest *c, struct txn *t, uint32_t log,
 		return -1;
 	/* entries that count in the log itself do not count again in its other branch */
 	k.other.from = k.main.to;
-	if (contest_add(c, k.main) || (k.other.to > k.other.from && contest_add(c, k.other)))
-		return fault_set(f, FAULT_LIMIT, "not enough memory to count devices");
+	contest_add(c, k.main);
+	if (k.other.to > k.other.from)
+		contest_add(c, k.other);
 	return 0;
 }
 

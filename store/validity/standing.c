@@ -86,8 +86,8 @@ static unsigned epoch_of(const char *origin)
 					     : (unsigned)strtoul(suffix + 1, NULL, 10);
 }
 
-int standing_add_event(struct history *h, const struct figures_rules *rules, const char *origin,
-		       uint64_t index, const Trac__Event *e)
+void standing_add_event(struct history *h, const struct figures_rules *rules, const char *origin,
+			uint64_t index, const Trac__Event *e)
 {
 	char name[MEMBER_NAME_MAX + 1] = "";
 	const bool is_valid = rules->author(rules->ctx, origin, index, name);
@@ -102,7 +102,7 @@ int standing_add_event(struct history *h, const struct figures_rules *rules, con
 		.is_by_hub = is_link && rules->is_hub && rules->is_hub(rules->ctx, name),
 		.is_revoked = is_revoked,
 	};
-	return history_add(h, &input);
+	history_add(h, &input);
 }
 
 /* A revocation makes all entries void from one on. */

@@ -40,10 +40,9 @@ struct standing {
 
 /* Returns the rules of a registry. They borrow `s`. */
 struct figures_rules standing_rules(struct standing *s);
-/* Adds entry `index` of the log with that origin to a history, as a bundle would describe it.
- * Returns -1 if memory runs out. */
-int standing_add_event(struct history *h, const struct figures_rules *rules, const char *origin,
-		       uint64_t index, const Trac__Event *e);
+/* Adds entry `index` of the log with that origin to a history, as a bundle would describe it. */
+void standing_add_event(struct history *h, const struct figures_rules *rules, const char *origin,
+			uint64_t index, const Trac__Event *e);
 
 /* Returns true if the author of the event at that position has undone or replaced it, by the rule
  * of proto/history: a correction counts unless it is itself corrected. */
@@ -80,7 +79,7 @@ struct contest {
 
 /*
  * Updates c, which must be zero the first time. The result depends only on the evidence, on the
- * registry and, if waits is set, on the held entries. -1: no memory, or FAULT_UNPROVED when damaged
+ * registry and, if waits is set, on the held entries. -1: FAULT_UNPROVED when damaged
  * evidence or a damaged tree makes a decision impossible.
  */
 int contest_read(struct contest *c, struct txn *t, const struct figures_rules *rules,

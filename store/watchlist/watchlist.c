@@ -50,28 +50,21 @@ void watches_clear(struct watches *w)
 
 static uint8_t *watches_more(struct watches *w)
 {
-	if (!ARRAY_MORE(w->key, w->count, w->room))
-		return NULL;
+	ARRAY_MORE(w->key, w->count, w->room);
 	return w->key[w->count++];
 }
 
-int watches_add(struct watches *w, enum watch_kind kind, int64_t time_ms, struct position at)
+void watches_add(struct watches *w, enum watch_kind kind, int64_t time_ms, struct position at)
 {
 	uint8_t *key = watches_more(w);
-	if (!key)
-		return -1;
 	key_write(key, kind, time_ms, at);
-	return 0;
 }
 
-int watches_add_member(struct watches *w, enum watch_kind kind, const char *member,
-		       struct position at)
+void watches_add_member(struct watches *w, enum watch_kind kind, const char *member,
+			struct position at)
 {
 	uint8_t *key = watches_more(w);
-	if (!key)
-		return -1;
 	member_key_write(key, kind, member, at);
-	return 0;
 }
 
 /* The key of a member's row has no kind, but has the same event as its watch. */
@@ -125,8 +118,6 @@ bool watches_read(struct watches *w, struct span row)
 		return false;
 	for (size_t at = 0; at < row.size; at += WATCH_KEY_SIZE) {
 		uint8_t *key = watches_more(w);
-		if (!key)
-			return false;
 		memcpy(key, row.data + at, WATCH_KEY_SIZE);
 	}
 	return true;
@@ -217,8 +208,8 @@ void watches_discard(struct txn *t, const struct watches *old)
 	}
 }
 
-unsigned watch_seeds(struct txn *t, enum watch_kind kind, unsigned room,
-		     struct watch_seed **out, bool *cut, bool *failed)
+unsigned watch_seeds(struct txn *t, enum watch_kind kind, unsigned room, struct watch_seed **out,
+		     bool *cut)
 {
 	uint64_t all = watch_count(t, kind, ""), skip = all > room ? all - room : 0;
 	const uint8_t prefix = (uint8_t)kind;
@@ -228,9 +219,8 @@ unsigned watch_seeds(struct txn *t, enum watch_kind kind, unsigned room,
 	struct walk w;
 	*cut = skip > 0;
 	*out = calloc((size_t)most + 1, sizeof **out);
-	*failed = !*out;
 	walk_begin(&w, t, TABLE_WATCH, (struct span){ &prefix, 1 });
-	while (*out && count < most && walk_next(&w, &key, &v)) {
+	while (count < most && walk_next(&w, &key, &v)) {
 		if (skip > 0)
 			skip--;
 		else if (watch_read(key, &is, &(*out)[count]))

@@ -33,10 +33,9 @@ bool watch_concerns(struct txn *t, enum watch_kind kind, const char *member, str
 #define WATCH_MEMBER 0x80
 #define WATCH_MEMBER_COUNT_SIZE 10
 
-/* Reads the newest watches, at most room. The caller frees *out. *cut is set if there are more,
- * *failed if there was no memory. */
+/* Reads the newest watches, at most room. The caller frees *out. *cut is set if there are more. */
 unsigned watch_seeds(struct txn *t, enum watch_kind kind, unsigned room, struct watch_seed **out,
-		     bool *cut, bool *failed);
+		     bool *cut);
 
 /* The watches of one device as keys, ordered and without duplicates. */
 struct watches {
@@ -45,15 +44,14 @@ struct watches {
 };
 
 void watches_clear(struct watches *w);
-/* -1: no memory. */
-int watches_add(struct watches *w, enum watch_kind kind, int64_t time_ms, struct position at);
-int watches_add_member(struct watches *w, enum watch_kind kind, const char *member,
-		       struct position at);
+void watches_add(struct watches *w, enum watch_kind kind, int64_t time_ms, struct position at);
+void watches_add_member(struct watches *w, enum watch_kind kind, const char *member,
+			struct position at);
 /* Adds the watches of one kind from another list, with the members that they concern. */
 int watches_copy(struct watches *w, const struct watches *from, enum watch_kind kind);
 bool watches_have(const struct watches *w, enum watch_kind kind);
 void watches_sort(struct watches *w);
-/* Adds the watches in a row of TABLE_DEVICES. false: it is damaged, or no memory. */
+/* Adds the watches in a row of TABLE_DEVICES. false: it is damaged. */
 bool watches_read(struct watches *w, struct span row);
 struct span watches_span(const struct watches *w);
 /* Removes the old watches and adds the new ones. */

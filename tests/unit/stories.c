@@ -20,7 +20,7 @@ struct story *story_begin(void)
 {
 	struct story *s = calloc(1, sizeof *s);
 	assert_non_null(s);
-	assert_int_equal(history_reserve(&s->history, STORY_MAX), 0);
+	history_reserve(&s->history, STORY_MAX);
 	s->input = s->history.input;
 	return s;
 }
@@ -103,7 +103,7 @@ void story_refurbish(struct story *s, const char *author, const char *device)
 const struct lives *story_lives(struct story *s)
 {
 	s->history.count = s->count;
-	assert_int_equal(history_compute(&s->history), 0);
+	history_compute(&s->history);
 	s->lives = s->history.lives;
 	s->parts = s->history.parts;
 	return &s->lives;
@@ -119,8 +119,8 @@ struct history history_of(const struct life_input *input, unsigned count)
 {
 	struct history h = { 0 };
 	for (unsigned i = 0; i < count; i++)
-		assert_int_equal(history_add(&h, &input[i]), 0);
-	assert_int_equal(history_compute(&h), 0);
+		history_add(&h, &input[i]);
+	history_compute(&h);
 	return h;
 }
 

@@ -20,11 +20,12 @@ from people_laws import CLEAN, FIRST_DAY, FORGOTTEN, TIMEOUT_S, WORKSHOPS, Netwo
 
 STEPS = 14
 HOUSEHOLD = ('public=low_income', 'department=31')
-WORK = [('wiped',), ('wiped',), ('wiped', 'result=failure'), ('tested', 'failed=0'), ('tested', 'failed=0'),
-        ('refurbished',), ('refurbished',), ('given', *HOUSEHOLD), ('given', *HOUSEHOLD),
-        ('lent', *HOUSEHOLD), ('sent', 'nature=possession'), ('lost', 'nature=theft')]
-REPAIR = [('repaired', 'operation=keyboard'), ('tested', 'failed=0'), ('handed_back',), ('handed_back',),
-          ('wiped',)]
+WORK = [('wiped',), ('wiped',), ('wiped', 'result=failure'),
+        ('tested', 'failed=0'), ('tested', 'failed=0'), ('refurbished',), ('refurbished',),
+        ('given', *HOUSEHOLD), ('given', *HOUSEHOLD), ('lent', *HOUSEHOLD),
+        ('sent', 'nature=possession'), ('lost', 'nature=theft')]
+REPAIR = [('repaired', 'operation=keyboard'), ('tested', 'failed=0'),
+          ('handed_back',), ('handed_back',), ('wiped',)]
 RETURNS = [('returned', f'reason={reason}') for reason in
            ('after_sales', 'after_sales', 'loan_ended', 'delivery_error', 'donated_back')]
 EVENTS = {'Received': ('received', 'transfer_received'), 'Returned': ('returned',),

@@ -206,7 +206,8 @@ const struct life_line *action_find_recorded(const struct selection *a, unsigned
 
 /* Returns the current time, and a new id. */
 struct form_now action_now(void);
-/* Names the recipient in a hand-over, for tracd to keep. Returns false without memory. */
+/* Names the recipient in a hand-over, for tracd to keep. Returns false if the event has too many
+ * fields. */
 bool action_set_recipient(struct fields *event, const char *person);
 /* Derives the id of a device's event from that of the request. `number` is below 64, and is 0 for
  * the first event of the device. */

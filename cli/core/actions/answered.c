@@ -10,8 +10,7 @@ int answered_add(struct answered_events *all, struct answered_event one, const s
 {
 	if (!event->count)
 		return 0;
-	if (!ARRAY_MORE(all->at, all->count, all->room))
-		return fault_set(f, FAULT_IO, "no memory");
+	ARRAY_MORE(all->at, all->count, all->room);
 	all->at[all->count] = one;
 	return fields_copy(&all->at[all->count++].event, event, f);
 }

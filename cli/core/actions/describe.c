@@ -281,8 +281,7 @@ static void write_total(const char *price, unsigned count, bool french, struct b
 static void write_answers(const struct action *k, const struct fields *answers, const char *person,
 			  unsigned count, bool french, struct buffer *out)
 {
-	/* In UTF-8, the accented vowels begin with the byte C3. */
-	if (person && french && k->is_gift && strchr("aeiouyhAEIOUYH\xc3", *person))
+	if (person && french && k->is_gift && text_begins_with(person, "aeiouyh"))
 		write_format(out, " d'%s", person);
 	else if (person)
 		write_format(out, k->is_gift ? _(" from %s") : _(" to %s"), person);

@@ -193,7 +193,8 @@ int lookup_device(const struct action_context *context, const char *typed, struc
 		select_maker(&k.view.lives, typed, context->maker);
 	if (rc == 0)
 		rc = lookup_read_known(&k, typed, context->french, known, f);
-	if (rc == 0 && (known->life = malloc(sizeof k))) {
+	if (rc == 0) {
+		known->life = malloc(sizeof k);
 		*known->life = k;
 		k = (struct query){ 0 };
 	}

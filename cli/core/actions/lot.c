@@ -63,7 +63,8 @@ static int find_members(const struct selection *a, const struct kind *k, const c
 	const char *workshop = is_reception(k) ? NULL : a->context.member;
 	const struct donor_choice choice = { .lot = name, .workshop = workshop };
 	struct donation lot;
-	int rc = donor_collect(&v->lives, &v->parts, &choice, &lot);
+	donor_collect(&v->lives, &v->parts, &choice, &lot);
+	int rc = 0;
 	if (workshop && lot.clash == CLASH_WORKSHOPS)
 		rc = fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_WORKSHOPS, name);
 	for (unsigned i = 0; rc == 0 && i < lot.count + lot.absent; i++) {

@@ -39,8 +39,6 @@ static int find_alike(struct selection *a, struct fault *f)
 	struct form *of[ALIKE_ASKED_MAX];
 	struct client c;
 	unsigned n = 0;
-	if (!asked)
-		return fault_set(f, FAULT_IO, "no memory");
 	int rc = client_open(&c, a->context.home, f);
 	const bool is_open = rc == 0;
 	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
@@ -195,7 +193,7 @@ static void give_up(struct form *s, const struct action *k)
 bool action_choose(struct selection *a, struct form *s, const struct action *k)
 {
 	const struct kind *kind = action_kind(k);
-	struct fault ignored; /* Without memory, the form asks for the fields. */
+	struct fault ignored;
 	if (!form_is_ready(s) || !form_kind_fits(s, kind))
 		return false;
 	if (kind->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED && form_may_be_disk(s, kind))

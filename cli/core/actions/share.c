@@ -42,7 +42,7 @@ int share_fill(struct form *form, struct fields *answers, const struct form_now 
 	const ProtobufCEnumDescriptor *functions = &trac__function__descriptor;
 	uint32_t repaired = 0;
 	struct buffer list;
-	struct fault ignored; /* without memory, the question has no answer */
+	struct fault ignored;
 	settle_label(form, answers);
 	if (form->kind->tag != TRAC__EVENT__BODY_REPAIRED)
 		return form_fill(form, answers, now, errors);

@@ -35,7 +35,7 @@ void action_find_source(const struct action_context *context, const struct life_
 		snprintf(out->edit, sizeof out->edit, "%s", text_end(&text));
 		snprintf(out->action, sizeof out->action, "%s", e->devices.number ? e->id : "");
 	}
-	if (is_ours && !event->original && event_id_is_of_copy(event->event->id.data))
+	if (is_ours && event_id_is_of_copy(event->event->id.data))
 		find_move(context->home, event, out);
 	buffer_clear(&text);
 	activity_clear(&found);

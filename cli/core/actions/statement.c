@@ -329,13 +329,10 @@ void statement_clear(struct statement *s)
 const char *statement_placeholder(const char *field, char out[FIELD_NAME_SIZE])
 {
 	const char *dot = strrchr(field, '.');
-	snprintf(out, FIELD_NAME_SIZE, "%s", dot ? dot + 1 : field);
-	for (char *c = out; *c; c++) {
-		/* In UTF-8, the letters from à to ü are C3 A0 to C3 BC. */
-		const bool is_accented = c > out && (uint8_t)c[-1] == 0xc3 && (uint8_t)*c >= 0xa0;
-		if ((*c >= 'a' && *c <= 'z') || is_accented)
-			*c = (char)(*c - ('a' - 'A'));
-	}
+	struct buffer capitals = { .max = FIELD_NAME_SIZE };
+	text_capitals(&capitals, dot ? dot + 1 : field);
+	snprintf(out, FIELD_NAME_SIZE, "%s", text_end(&capitals));
+	buffer_clear(&capitals);
 	return out;
 }
 

@@ -62,8 +62,8 @@ static int stage_row(struct activity_commit *c, struct private_db *db, struct fa
 		if (!ids_contain((struct span){ c->events.data, c->earlier_size }, batch_id(b, i)))
 			write_bytes(&c->events, batch_id(b, i), EVENT_ID_SIZE);
 	}
-	if (c->events.failed)
-		return fault_set(f, FAULT_IO, "no memory");
+	if (buffer_check(&c->events, FAULT_WORDS("the list"), f) < 0)
+		return -1;
 	if (c->is_hand_over)
 		hex_write(hand_over, batch_id(b, 0), EVENT_ID_SIZE);
 	struct buffer subject = { .max = FORM_TEXT_MAX }, answers = subject;
@@ -162,8 +162,6 @@ int commit_recover(const char *home, const struct activity_entry *e, struct buff
 	const size_t step = (size_t)BATCH_EVENTS * EVENT_ID_SIZE;
 	struct batch *b = malloc(sizeof *b);
 	struct buffer indexes;
-	if (!b)
-		return fault_set(f, FAULT_IO, "no memory");
 	buffer_init(&indexes, ACTIVITY_BYTES_MAX);
 	int rc = batch_open(b, home, f);
 	for (size_t at = 0; rc == 0 && at < e->event_ids.size; at += step) {
@@ -180,8 +178,9 @@ int commit_recover(const char *home, const struct activity_entry *e, struct buff
 	}
 	write_entries(b, &indexes, references);
 	settled.entries = text_end(references);
-	if (rc == 0 && (indexes.failed || references->failed))
-		rc = fault_set(f, FAULT_IO, "no memory");
+	if (rc == 0)
+		rc = buffer_check(indexes.failed ? &indexes : references, FAULT_WORDS("the list"),
+				  f);
 	const bool has_changed = !settled.is_pending || strcmp(settled.entries, e->references) != 0;
 	if (rc == 0 && indexes.used && has_changed)
 		settle_row(home, &settled);

@@ -32,8 +32,6 @@ static int visit_copy(struct event_visitor to, const uint8_t id[EVENT_ID_SIZE], 
 {
 	char text[2 * EVENT_ID_SIZE + 1], reference[REFERENCE_MAX];
 	struct batch *b = malloc(sizeof *b);
-	if (!b)
-		return fault_set(f, FAULT_IO, "no memory");
 	hex_write(text, id, EVENT_ID_SIZE);
 	const int found = batch_open(b, to.home, f) < 0 ? -1 : given_id_find(b, text, reference, f);
 	batch_close(b);
@@ -67,8 +65,6 @@ static int visit_range(const struct event_visitor *to, const struct activity_ent
 	bool is_visited[ASKED_MAX] = { false }; /* An event may be about two devices. */
 	const struct life_line *line;
 	struct query k;
-	if (!name)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (uint64_t i = r->first; i <= r->last; i++, request.count++) {
 		list[request.count] = name[request.count];
 		snprintf(name[request.count], REFERENCE_MAX, "%.*s%llu", REFERENCE_MAX - 22, r->log,
@@ -283,13 +279,14 @@ static int visit_devices(struct later w, char *const *device, unsigned count, st
 static int add_device(void *later, const char *device, const struct life_line *line,
 		      struct fault *f)
 {
+	(void)f;
 	const struct later *w = later;
 	char entry[REFERENCE_MAX];
 	member_reference(line->input->author, line->input->epoch, line->input->index, entry);
 	if (!activity_has_reference(w->own, entry))
 		json_object_set_new_nocheck(w->copies, entry, json_true());
-	if (is_statement(line) && json_object_set_nocheck(w->devices, device, json_true()) < 0)
-		return fault_set(f, FAULT_IO, "no memory");
+	if (is_statement(line))
+		json_object_set_nocheck(w->devices, device, json_true());
 	return 0;
 }
 

@@ -213,7 +213,7 @@ int activity_select_answers(const struct kind *k, const struct fields *event, st
 static int parse_answers(const char *text, struct fields *out, struct fault *f)
 {
 	char *copy = strdup(text), *rest = copy, *value;
-	int rc = copy ? 0 : fault_set(f, FAULT_IO, "no memory");
+	int rc = 0;
 	while (rc == 0 && (value = strsep(&rest, "\t"))) {
 		const char *name = strsep(&value, "=");
 		rc = value ? fields_add(out, name, value, f) : 0;
@@ -229,7 +229,8 @@ const char *list_keep(struct activity *list, const void *data, size_t size)
 	json_t *copy = json_stringn_nocheck(size ? data : "", size);
 	if (!list->texts)
 		list->texts = json_array();
-	return json_array_append_new(list->texts, copy) == 0 ? json_string_value(copy) : "";
+	json_array_append_new(list->texts, copy);
+	return json_string_value(copy);
 }
 
 static const char *keep_text(struct activity *list, const char *text)
@@ -240,7 +241,6 @@ static const char *keep_text(struct activity *list, const char *text)
 int entry_parse(struct activity *list, const struct action_row *row, struct activity_entry *out,
 		struct fault *f)
 {
-	const size_t kept_before = json_array_size(list->texts);
 	*out = (struct activity_entry){
 		.action = activity_parse_name(row->kind),
 		.seq = row->seq,
@@ -249,8 +249,6 @@ int entry_parse(struct activity *list, const struct action_row *row, struct acti
 		.event_ids = { (const uint8_t *)list_keep(list, row->events.data, row->events.size),
 			       row->events.size },
 	};
-	if (json_array_size(list->texts) == kept_before)
-		return fault_set(f, FAULT_IO, "no memory");
 	out->id = keep_text(list, row->id);
 	out->worker = keep_text(list, row->worker);
 	out->person = keep_text(list, row->person);

@@ -18,7 +18,7 @@ bool range_next(const char **references, struct range *out);
 
 bool ids_contain(struct span ids, const uint8_t id[EVENT_ID_SIZE]);
 
-/* Returns a terminated copy that lives as long as the list, or "" without memory. */
+/* Returns a terminated copy that lives as long as the list. */
 const char *list_keep(struct activity *list, const void *data, size_t size);
 /* Call fields_clear() on the answers also after a failure. */
 int entry_parse(struct activity *list, const struct action_row *row, struct activity_entry *out,

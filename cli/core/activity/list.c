@@ -142,8 +142,7 @@ void activity_clear(struct activity *list)
 static int take_row(void *ctx, const struct action_row *row, struct fault *f)
 {
 	struct activity *list = ctx;
-	if (!ARRAY_MORE(list->at, list->count, list->room))
-		return fault_set(f, FAULT_IO, "no memory");
+	ARRAY_MORE(list->at, list->count, list->room);
 	list->query.before = row->seq;
 	return entry_parse(list, row, &list->at[list->count++], f);
 }

@@ -137,8 +137,6 @@ int attach_fields(struct client *c, struct fields *l, struct fault *f)
 			return fault_prefix(f, "attachment");
 		attach_write_citation(sha256, size, path, text);
 		char *copy = strdup(text);
-		if (!copy)
-			return fault_set(f, FAULT_IO, "no memory");
 		free(path);
 		l->at[i].value = copy;
 		files++;

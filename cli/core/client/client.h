@@ -194,8 +194,7 @@ unsigned typed_count(const char *home);
 /* Tells the observer which texts were hidden from other members since then. */
 void typed_say_new(const char *home, unsigned before);
 
-/* These take ownership of a message, and return it with its texts restored. They return NULL if
- * memory runs out. */
+/* These take ownership of a message, and return it with its texts restored. */
 Trac__Event *typed_event(struct texts *t, Trac__Event *e);
 Trac__Reply *typed_reply(const char *home, Trac__Reply *r);
 /* Returns the current name of a lot, given its code or an earlier name. `lot` may be NULL. */
@@ -205,15 +204,15 @@ const char *typed_lot(const char *home, const char *lot, char room[TEXT_MAX + 1]
 void typed_say_lot(struct texts *t, const char *lot, char out[TYPED_LOT_SIZE]);
 
 /* A certificate includes the texts that its donor supplied. These functions collect them in *to,
- * which they create if it is NULL. They return -1 if memory runs out. */
+ * which they create if it is NULL. */
 bool typed_has_code(struct span entry);
-int typed_pick(struct texts *from, struct span entry, const Trac__Event *e, struct texts **to);
-int typed_pick_text(struct texts *from, const char *text, struct texts **to);
-int typed_pick_code(struct texts *from, const char *code, struct texts **to);
+void typed_pick(struct texts *from, struct span entry, const Trac__Event *e, struct texts **to);
+void typed_pick_text(struct texts *from, const char *text, struct texts **to);
+void typed_pick_code(struct texts *from, const char *code, struct texts **to);
 /* Adds the serial numbers that the user gave, if the events have their shared codes
  * (proto/redaction/serial_code.h). An event may be NULL. */
-int typed_pick_serials(char *const *given, unsigned given_count, Trac__Event *const *event,
-		       unsigned event_count, struct texts **to);
+void typed_pick_serials(char *const *given, unsigned given_count, Trac__Event *const *event,
+			unsigned event_count, struct texts **to);
 /* Appends a line for each text, which begins with `word`. typed_read() parses the rest of one. */
 void typed_write(struct texts *t, const char *word, struct buffer *out);
 int typed_read(const char *line, struct texts **to);

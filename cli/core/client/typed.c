@@ -184,43 +184,35 @@ bool typed_has_code(struct span entry)
 	return next_code(&entry, code);
 }
 
-int typed_pick_code(struct texts *from, const char *code, struct texts **to)
+void typed_pick_code(struct texts *from, const char *code, struct texts **to)
 {
 	const struct text_row *one = texts_find(from, code);
 	const struct text_row *picked = one && *to ? texts_find(*to, code) : NULL;
-	return one && (!picked || strcmp(picked->text, one->text) != 0)
-		       ? typed_add(to, code, one->text)
-		       : 0;
+	if (one && (!picked || strcmp(picked->text, one->text) != 0))
+		typed_add(to, code, one->text);
 }
 
-int typed_pick(struct texts *from, struct span entry, const Trac__Event *e,
-	       struct texts **to)
+void typed_pick(struct texts *from, struct span entry, const Trac__Event *e, struct texts **to)
 {
 	char id[2 * EVENT_ID_SIZE + 1] = "", code[ALIAS_SIZE + 1] = "";
 	const struct text_row *one;
-	int rc = 0;
 	if (e->id.len == EVENT_ID_SIZE)
 		hex_write(id, e->id.data, EVENT_ID_SIZE);
-	for (one = *id ? texts_find(from, id) : NULL; rc == 0 && one; one = one->next)
-		rc = typed_add(to, id, one->text);
-	while (rc == 0 && next_code(&entry, code))
-		rc = typed_pick_code(from, code, to);
-	return rc;
+	for (one = *id ? texts_find(from, id) : NULL; one; one = one->next)
+		typed_add(to, id, one->text);
+	while (next_code(&entry, code))
+		typed_pick_code(from, code, to);
 }
 
-int typed_pick_text(struct texts *from, const char *text, struct texts **to)
+void typed_pick_text(struct texts *from, const char *text, struct texts **to)
 {
-	for (const struct text_row *row = texts_find_codes(from, text); row; row = row->next) {
-		if (typed_add(to, row->key, row->text) < 0)
-			return -1;
-	}
-	return 0;
+	for (const struct text_row *row = texts_find_codes(from, text); row; row = row->next)
+		typed_add(to, row->key, row->text);
 }
 
 /* The codes that events have as identifiers. Those of disks are also listed separately. */
 struct codes {
 	struct hashtable all, of_disks;
-	bool failed;
 };
 
 static bool has_code(const struct hashtable *codes, const struct alias *code)
@@ -234,12 +226,12 @@ static void add_code(void *codes, const struct ident *id)
 	struct alias code;
 	if (!alias_read(id->value, &code) || has_code(&c->all, &code))
 		return;
-	c->failed |= hashtable_add(&c->all, keyed_hash_text(code.text)) < 0;
+	hashtable_add(&c->all, keyed_hash_text(code.text));
 	if (id->kind == TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL)
-		c->failed |= hashtable_add(&c->of_disks, keyed_hash_text(code.text)) < 0;
+		hashtable_add(&c->of_disks, keyed_hash_text(code.text));
 }
 
-static int pick_serial(const struct codes *c, const char *given, struct texts **to)
+static void pick_serial(const struct codes *c, const char *given, struct texts **to)
 {
 	struct serial_readings r;
 	serial_readings(given, &r);
@@ -252,26 +244,22 @@ static int pick_serial(const struct codes *c, const char *given, struct texts **
 			ident_of(TRAC__IDENTIFIER_KIND__MEDIUM_SERIAL, r.value[0], "");
 		const bool is_disk = has_code(&c->of_disks, &r.code[i])
 				     && !strcmp(disk.value, r.value[i]);
-		if (typed_add(to, code, r.value[is_disk ? 0 : i]) < 0)
-			return -1;
+		typed_add(to, code, r.value[is_disk ? 0 : i]);
 	}
-	return 0;
 }
 
-int typed_pick_serials(char *const *given, unsigned given_count, Trac__Event *const *event,
-		       unsigned event_count, struct texts **to)
+void typed_pick_serials(char *const *given, unsigned given_count, Trac__Event *const *event,
+			unsigned event_count, struct texts **to)
 {
-	struct codes c = { .failed = false };
+	struct codes c = { 0 };
 	for (unsigned i = 0; given_count > 0 && i < event_count; i++) {
 		if (event[i])
 			event_idents(event[i], add_code, &c);
 	}
-	int rc = c.failed ? -1 : 0;
-	for (unsigned i = 0; rc == 0 && c.all.count > 0 && i < given_count; i++)
-		rc = pick_serial(&c, given[i], to);
+	for (unsigned i = 0; c.all.count > 0 && i < given_count; i++)
+		pick_serial(&c, given[i], to);
 	hashtable_clear(&c.all);
 	hashtable_clear(&c.of_disks);
-	return rc;
 }
 
 /* The code of a lot by any name that it has had; NULL: it has none. */

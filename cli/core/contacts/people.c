@@ -23,7 +23,7 @@ struct people_cache {
 	struct private_db *db;
 	bool is_writable;
 	void *rows;                    /* a tree of struct people_row, one block each */
-	const struct people_row *last; /* that keep_row() was given; NULL: no memory */
+	const struct people_row *last; /* that keep_row() was given */
 };
 
 void people_open(struct people *p, const char *home)
@@ -43,19 +43,10 @@ void people_close(struct people *p)
 	*p = (struct people){ .home = "" };
 }
 
-static int no_memory(struct fault *f)
-{
-	return fault_set(f, FAULT_IO, "out of memory");
-}
-
 /* Reading creates no database, so the first change has to open it again. */
 static struct private_db *open_database(const struct people *p, bool write, struct fault *f)
 {
 	struct people_cache *c = p->cache;
-	if (!c) {
-		no_memory(f);
-		return NULL;
-	}
 	if (c->db && (c->is_writable || !write))
 		return c->db;
 	struct private_db *db = private_open(p->home, write ? PRIVATE_WRITE : PRIVATE_READ, f);
@@ -80,13 +71,10 @@ static void keep_row(void *cache, const char *code, const char *name)
 	code = code && *code ? code : PEOPLE_NOBODY;
 	const size_t code_size = strlen(code) + 1, name_size = strlen(name) + 1;
 	struct people_row *row = malloc(sizeof *row + code_size + name_size);
-	c->last = NULL;
-	if (!row)
-		return;
 	row->code = memcpy(row + 1, code, code_size);
 	row->name = memcpy(row->code + code_size, name, name_size);
 	struct people_row **kept = tsearch(row, &c->rows, compare_rows);
-	c->last = kept ? *kept : NULL;
+	c->last = *kept;
 	if (c->last != row)
 		free(row);
 }
@@ -97,7 +85,7 @@ int people_get(const struct people *p, const char *text, const struct people_row
 	struct private_db *db = open_database(p, false, f);
 	const int found = db ? person_find(db, text, keep_row, p->cache, f) : -1;
 	*out = found > 0 ? p->cache->last : NULL;
-	return found > 0 && !*out ? no_memory(f) : found;
+	return found;
 }
 
 const struct people_row *people_find(const struct people *p, const char *text)
@@ -108,36 +96,28 @@ const struct people_row *people_find(const struct people *p, const char *text)
 	return one;
 }
 
-struct listing {
-	struct people *p;
-	bool failed;
-};
-
-static void list_row(void *listing, const char *code, const char *name)
+static void list_row(void *people, const char *code, const char *name)
 {
-	struct listing *l = listing;
-	struct people *p = l->p;
+	struct people *p = people;
 	keep_row(p->cache, code, name);
-	if (p->cache->last && ARRAY_MORE(p->at, p->count, p->room))
-		p->at[p->count++] = *p->cache->last;
-	else
-		l->failed = true;
+	ARRAY_MORE(p->at, p->count, p->room);
+	p->at[p->count++] = *p->cache->last;
 }
 
 /* Without a test, finds the names that have all words of the text. */
 static int list_matching(struct people *p, const char *text, mention_test *test, struct fault *f)
 {
 	struct private_db *db = open_database(p, false, f);
-	struct listing l = { p, false };
 	struct mentions found = { 0 };
 	p->count = 0;
-	const int rc = !db ? -1 : !text ? person_each(db, list_row, &l, f)
-		: test ? mentions_find(db, MENTION_PERSON, text, test, &found, f)
-		: mentions_find_people(db, text, &found, f);
+	const int rc = !db     ? -1
+		       : !text ? person_each(db, list_row, p, f)
+		       : test  ? mentions_find(db, MENTION_PERSON, text, test, &found, f)
+			       : mentions_find_people(db, text, &found, f);
 	for (unsigned i = 0; rc == 0 && i < found.count; i++)
-		list_row(&l, found.at[i].about, found.at[i].text);
+		list_row(p, found.at[i].about, found.at[i].text);
 	mentions_clear(&found);
-	return l.failed ? no_memory(f) : rc;
+	return rc;
 }
 
 static bool has_part(const char *name, const char *part)
@@ -147,7 +127,6 @@ static bool has_part(const char *name, const char *part)
 
 int people_list(struct people *p, const char *text, struct fault *f)
 {
-	struct listing l = { p, false };
 	const struct people_row *one = NULL;
 	if (text && people_get(p, text, &one, f) < 0)
 		return -1;
@@ -159,8 +138,8 @@ int people_list(struct people *p, const char *text, struct fault *f)
 			return 0;
 	}
 	if (one && !has_part(one->name, text))
-		list_row(&l, one->code, one->name);
-	return l.failed ? no_memory(f) : 0;
+		list_row(p, one->code, one->name);
+	return 0;
 }
 
 /* Writes the folded words of a question that can be part of a name. */

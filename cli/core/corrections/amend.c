@@ -204,8 +204,8 @@ static int code_names(const Trac__Event *e, struct fields *all, const struct fie
 /* Returns the event in a buffer, which it frees, or NULL. */
 static Trac__Event *open_buffer(struct buffer *bytes, int rc, struct fault *f)
 {
-	if (rc == 0 && bytes->failed)
-		rc = fault_set(f, FAULT_IO, "no memory");
+	if (rc == 0)
+		rc = buffer_check(bytes, FAULT_WORDS("the event"), f);
 	Trac__Event *e = rc < 0 ? NULL : event_open((struct span){ bytes->data, bytes->used }, f);
 	buffer_clear(bytes);
 	return e;
@@ -277,10 +277,6 @@ static Trac__Event *take_changes(const Trac__Event *e, const Trac__Event *draft,
 	const ProtobufCMessage *body = event_body(e, &kind);
 	Trac__Event copy = *e;
 	void *own_body = malloc(body->descriptor->sizeof_message);
-	if (!own_body) {
-		fault_set(f, FAULT_IO, "no memory");
-		return NULL;
-	}
 	/* All bodies share one pointer. */
 	copy.received = memcpy(own_body, body, body->descriptor->sizeof_message);
 	int rc = 0;

@@ -134,8 +134,6 @@ static int retype(const struct correction_request *q, const struct donations *gi
 {
 	char id[2 * EVENT_ID_SIZE + 1];
 	struct retyping *r = malloc(sizeof *r);
-	if (!r)
-		return fault_set(f, FAULT_IO, "no memory");
 	*r = (struct retyping){ q->by.home, after, .done = json_object(),
 				.copies = { .batch = &r->batch } };
 	random_event_id(clock_now_ms(), r->copies.edit);

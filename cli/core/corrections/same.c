@@ -95,19 +95,18 @@ int same_record(const char *home, struct same *s, struct fault *f)
 {
 	struct named *n = calloc(2, sizeof *n);
 	struct batch *b = calloc(1, sizeof *b);
-	int rc = n && b ? batch_open(b, home, f) : fault_set(f, FAULT_IO, "no memory");
+	int rc = batch_open(b, home, f);
 	for (int i = 0; rc == 0 && i < 2; i++)
 		rc = same_find(&b->client, s->typed[i], &n[i], f);
 	if (rc == 0)
 		rc = same_check(&n[0], &n[1], s->one, f);
 	if (rc == 0)
 		rc = same_send(b, n, s->one, f);
-	for (int i = 0; n && i < 2; i++) {
+	for (int i = 0; i < 2; i++) {
 		s->ident[i] = n[i].ident;
 		query_clear(&n[i].k);
 	}
-	if (b)
-		batch_close(b);
+	batch_close(b);
 	free(b);
 	free(n);
 	return rc;

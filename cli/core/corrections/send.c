@@ -191,8 +191,6 @@ static int compare_logged(const void *left, const void *right)
 static struct logged *sort_as_logged(const struct life *l)
 {
 	struct logged *all = calloc(l->line_count, sizeof *all);
-	if (!all)
-		return NULL;
 	for (unsigned i = 0; i < l->line_count; i++) {
 		const ProtobufCBinaryData *id = &l->line[i].input->event->id;
 		all[i] = logged_at(&l->line[i], l->line[i].input);
@@ -241,8 +239,6 @@ static int send_copies(const struct edit *e, const struct form *s,
 	action_event_id(s, to->act, ID_IDENTIFIED, to->copies.edit);
 	to->copies.count = 0;
 	struct logged *order = sort_as_logged(l);
-	if (!order)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; rc == 0 && i < l->line_count; i++) {
 		const struct life_line *line = order[i].line;
 		struct amendment a = same;

@@ -115,8 +115,6 @@ int shipment_confirm(const char *home, const char *device, char recipient[MEMBER
 {
 	struct batch *b = calloc(1, sizeof *b);
 	struct query q = { 0 };
-	if (!b)
-		return fault_set(f, FAULT_IO, "no memory");
 	int rc = batch_open(b, home, f);
 	if (rc == 0)
 		rc = query_run(&q, &(struct query_request){ .client = &b->client, .text = device },

@@ -51,7 +51,7 @@ static void derive_correction_id(const struct undoing *u, const uint8_t target[E
  * copied it would bring one of them back. */
 static int correct_versions(struct undoing *u, struct fault *f)
 {
-	int rc = u->versions.failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+	int rc = buffer_check(&u->versions, FAULT_WORDS("the list"), f);
 	const size_t size = u->is_standing ? u->versions.used : 0;
 	for (size_t at = 0; rc == 0 && at < size; at += EVENT_ID_SIZE) {
 		const uint8_t *target = u->versions.data + at;

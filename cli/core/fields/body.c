@@ -147,8 +147,7 @@ int body_fields(const Trac__Event *e, struct fields *to, struct fault *f)
 	/* The kind is needed to read a list of messages. */
 	json_object_set_new(body, "kind", json_string(k ? k->name : ""));
 	char *text = json_dumps(body, 0);
-	const int rc = text ? fields_from_json(to, text, strlen(text), f) :
-		fault_set(f, FAULT_IO, "out of memory");
+	const int rc = text ? fields_from_json(to, text, strlen(text), f) : json_refuse(f);
 	if (rc == 0)
 		fields_cut(to, to->count - 1);
 	free(text);

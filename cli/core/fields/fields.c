@@ -41,8 +41,7 @@ int fields_add(struct fields *l, const char *name, const char *value, struct fau
 		return fault_set(f, FAULT_INPUT, "the event has more than %d fields. Split it into "
 						 "several events",
 				 FIELDS_MAX);
-	if (!ARRAY_MORE(l->at, l->count, l->room))
-		return fault_set(f, FAULT_IO, "out of memory");
+	ARRAY_MORE(l->at, l->count, l->room);
 	l->at[l->count++] = (struct field){ strdup(name), strdup(value) };
 	return 0;
 }

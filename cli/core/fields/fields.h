@@ -63,8 +63,8 @@ const char *fields_value(const struct fields *l, const char *name);
 int fields_say(struct fields *l, struct fault *f, ...) __attribute__((sentinel));
 /* What names a device in these fields; NULL: nothing does. */
 const char *fields_device(const struct fields *l);
-/* The fields as JSON that fields_from_json() reads; a field with several values is a list. NULL: no
- * memory. The caller frees it. */
+/* The fields as JSON that fields_from_json() reads; a field with several values is a list. The
+ * caller frees it. */
 char *fields_row(const struct fields *l);
 /* True for a factory reset. fields_event() gives it the fields for which reset_implies() is true,
  * unless it has them. */

@@ -370,7 +370,7 @@ unsigned form_questions(const struct form *form, const struct fields *answers,
 			struct form_question out[FORM_QUESTIONS_MAX])
 {
 	struct fields earlier = { 0 };
-	struct fault ignored; /* without memory, dependent questions are not marked as asked */
+	struct fault ignored;
 	unsigned n = 0;
 	if (form->owner)
 		out[n++].step = owner_step(form);

@@ -145,20 +145,20 @@ static const struct kind *find_lacking(const struct verdict *v)
 }
 
 /* Computes the history that the device will have once the unsent events are recorded. */
-static int compute_history(const struct form *form, const struct unsent_events *unsent,
-			   struct history *h)
+static void compute_history(const struct form *form, const struct unsent_events *unsent,
+			    struct history *h)
 {
 	const struct view *view = form->known.life ? &form->known.life->view : NULL;
-	for (unsigned i = 0; view && i < view->count; i++) {
-		if (history_add(h, &view->input[i]) < 0)
-			return -1;
-	}
+	for (unsigned i = 0; view && i < view->count; i++)
+		history_add(h, &view->input[i]);
 	for (unsigned i = 0; unsent && i < unsent->count; i++) {
 		Trac__Event *e = open_unsent(&unsent->event[i], form->commune, unsent->now_ms);
-		if (e && (history_own(h, e) < 0 || history_add_pending(h, e, form->member, i) < 0))
-			return -1;
+		if (!e)
+			continue;
+		history_own(h, e);
+		history_add_pending(h, e, form->member, i);
 	}
-	return history_compute(h);
+	history_compute(h);
 }
 
 static bool is_wipe_void_by_unsent(const struct life *l)
@@ -177,9 +177,9 @@ void form_known_update(struct form *form, const struct unsent_events *unsent)
 {
 	struct form_known *k = &form->known;
 	struct history h = { 0 };
-	const int rc = compute_history(form, unsent, &h);
+	compute_history(form, unsent, &h);
 	lives_prefer(&h.lives, form->member);
-	const struct life *l = rc == 0 ? life_meant(&h.lives, form->typed) : NULL;
+	const struct life *l = life_meant(&h.lives, form->typed);
 	if (l) {
 		k->decision = TRAC__AUDIT_DECISION__DECISION_UNSPECIFIED;
 		k->place.is_reserved = k->is_repaired = false;
@@ -196,9 +196,9 @@ const struct kind *form_lacks(const struct form *form, const struct unsent_event
 	struct history h = { 0 };
 	struct verdict all[RULE_COUNT];
 	const struct kind *first = NULL;
-	const int rc = compute_history(form, unsent, &h);
+	compute_history(form, unsent, &h);
 	lives_prefer(&h.lives, form->member);
-	const struct life *l = rc == 0 ? life_meant(&h.lives, form->typed) : NULL;
+	const struct life *l = life_meant(&h.lives, form->typed);
 	if (l && l->cycle_count) {
 		verdicts_judge(&h.lives, &h.parts, (unsigned)(l - h.lives.life), l->cycle_count - 1,
 			       all);

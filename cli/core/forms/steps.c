@@ -389,7 +389,7 @@ Trac__Event *form_event_open(const struct fields *l, const char *name, const cha
 	struct draft *d = draft_create(kind_by_name(fields_value(l, "kind")));
 	Trac__Event *e = NULL;
 	struct buffer b;
-	int rc = d ? 0 : fault_set(f, FAULT_IO, "no memory");
+	int rc = 0;
 	for (unsigned i = 0; rc == 0 && i < l->count; i++) {
 		bool is_left_out = false;
 		for (unsigned k = 0; k < sizeof of_time / sizeof *of_time; k++)

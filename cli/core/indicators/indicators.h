@@ -149,7 +149,7 @@ int indicators_prepare(struct indicator_table *t, const struct indicator_request
 /* Fills a prepared table. Call indicators_clear() also after a failure. */
 int indicators_query(struct indicator_table *t, struct fault *f);
 void indicators_clear(struct indicator_table *t);
-/* Returns the document of trac indicators --json, or NULL if memory runs out. */
+/* Returns the document of trac indicators --json. */
 json_t *indicators_json(const struct indicator_table *a);
 /* These write the name of a row's group in dimension i, and in all, as "2026-03 / 31". */
 const char *group_part(const char *group, unsigned i, char out[MEMBER_NAME_MAX + 1]);

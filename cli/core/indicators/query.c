@@ -168,8 +168,6 @@ int indicators_query(struct indicator_table *t, struct fault *f)
 	const Trac__IndicatorReply *r = t->reply = t->envelope->indicators;
 	t->reach = reach_of_reply(t->envelope);
 	t->shown = calloc(r->n_figure + DERIVED_ROWS_MAX, sizeof *t->shown);
-	if (!t->shown)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	sum_horizon(t);
 	for (size_t i = 0; i < r->n_figure; i++) {
 		const bool is_unattributed = r->figure[i]->id

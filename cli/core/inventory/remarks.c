@@ -25,6 +25,7 @@ void remarks_clear(struct remarks *n)
 /* Inserts the note at its place. Two identifiers of a device may have the same value. */
 static int take_note(void *ctx, const struct note_row *row, struct fault *f)
 {
+	(void)f;
 	struct remarks *n = ctx;
 	unsigned at = n->count;
 	while (at > 0 && n->at[at - 1].id > row->id)
@@ -33,11 +34,7 @@ static int take_note(void *ctx, const struct note_row *row, struct fault *f)
 		return 0;
 	struct remark one = { .ident = strdup(row->device), .text = strdup(row->text),
 			      .id = row->id };
-	if (!one.ident || !one.text || !ARRAY_MORE(n->at, n->count, n->room)) {
-		free(one.ident);
-		free(one.text);
-		return fault_set(f, FAULT_IO, "out of memory");
-	}
+	ARRAY_MORE(n->at, n->count, n->room);
 	snprintf(one.day, sizeof one.day, "%.10s", row->day);
 	memmove(&n->at[at + 1], &n->at[at], (n->count++ - at) * sizeof *n->at);
 	n->at[at] = one;

@@ -103,10 +103,11 @@ static void add_candidates(struct txn *t, const struct latest_query *q, struct l
 		if (!e)
 			continue;
 		const int64_t local_ms = e->time_ms + event_zone(e) * INT64_C(60000);
-		if (local_ms >= q->from_ms && local_ms < q->to_ms
-		    && ARRAY_MORE(c->item, c->count, c->room))
+		if (local_ms >= q->from_ms && local_ms < q->to_ms) {
+			ARRAY_MORE(c->item, c->count, c->room);
 			c->item[c->count++] = (struct candidate){ at, e->recorded_ms,
 								  is_corrected(e, &targets) };
+		}
 		if (e->body_case == TRAC__EVENT__BODY_CORRECTED
 		    && e->corrected->target.len == EVENT_ID_SIZE)
 			write_bytes(&targets, e->corrected->target.data, EVENT_ID_SIZE);

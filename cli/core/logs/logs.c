@@ -46,7 +46,7 @@ int held_open(struct held *h, const char *home, struct fault *f)
 		return -1;
 	h->registry = registry_create(h->network, authority.key);
 	if (!h->registry)
-		return fault_set(f, FAULT_FULL, "out of memory");
+		return fault_words(f, FAULT_CONFIG, registry_refusal);
 	t = txn_begin(h->store, false, f);
 	int rc = t ? registry_read(h, authority.name, t, f) : -1;
 	txn_abort(t);

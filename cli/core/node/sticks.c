@@ -151,15 +151,13 @@ static long next_sheet(int fd, size_t *at, uint8_t *room)
 }
 
 int sheets_read(int folder, const char *name, int (*each)(void *ctx, struct span sheet), void *ctx,
-		bool *cut, struct fault *f)
+		bool *cut)
 {
 	const int fd = openat(folder, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 	uint8_t *room = malloc(SHEET_MAX);
 	size_t at = NUMBER_SIZE;
 	long size = -1;
 	int rc = 0;
-	if (!room)
-		rc = fault_set(f, FAULT_FULL, "out of memory while reading the USB drive");
 	while (rc == 0 && fd >= 0 && (size = next_sheet(fd, &at, room)) > 0)
 		rc = each(ctx, (struct span){ room, (size_t)size });
 	*cut = rc == 0 && size < 0;

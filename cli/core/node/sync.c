@@ -457,7 +457,7 @@ static int take_own(struct sync *s)
 	bool cut;
 	sheets_name(s->own, name);
 	s->at = SHEETS_FILES_MAX;
-	return sheets_read(s->folder, name, take_first, s, &cut, s->fault) < 0 ? -1 : 0;
+	return sheets_read(s->folder, name, take_first, s, &cut) < 0 ? -1 : 0;
 }
 
 static int take_all(struct sync *s)
@@ -473,8 +473,7 @@ static int take_all(struct sync *s)
 		s->result.unread = s->result.count = s->for_others = 0;
 		for (s->at = 0; s->at < s->files; s->at++) {
 			bool cut;
-			if (sheets_read(s->folder, s->name[s->at], take_sheet, s, &cut,
-					s->fault) < 0)
+			if (sheets_read(s->folder, s->name[s->at], take_sheet, s, &cut) < 0)
 				return -1;
 			s->result.unread += cut;
 		}
@@ -525,8 +524,6 @@ int sync_exchange(const struct sync_request *q, struct sync_told *out, struct fa
 	if (home_refuse_standalone(q->home, f) < 0)
 		return -1;
 	struct sync *s = calloc(1, sizeof *s);
-	if (!s)
-		return fault_set(f, FAULT_IO, "out of memory");
 	s->client.fd = -1;
 	s->fault = f;
 	s->sign = q->signs;

@@ -36,7 +36,7 @@ int sheets_list(int folder, const char *own, char name[SHEETS_FILES_MAX][SHEETS_
 /* Calls each() with every sheet of that file until it returns other than 0, which is returned.
  * *cut is set if the file does not end with a whole sheet. */
 int sheets_read(int folder, const char *name, int (*each)(void *ctx, struct span sheet), void *ctx,
-		bool *cut, struct fault *f);
+		bool *cut);
 
 /* The new file of a node. */
 struct sheets {

@@ -36,7 +36,7 @@ struct csv {
 	char *cell[CSV_COLUMNS_MAX];         /* valid until the next row; may be changed */
 };
 
-/* Begins at the start of the file, behind a byte order mark. -1: no memory, or it cannot seek. */
+/* Begins at the start of the file, behind a byte order mark. -1: it cannot seek. */
 int csv_open(struct csv *c, FILE *in, char separator, struct fault *f);
 /* Reads from the start again, also with another separator. */
 int csv_again(struct csv *c, char separator, struct fault *f);

@@ -6,10 +6,15 @@
 #include "cli/core/output/text.h"
 #include "proto/event/event.h"
 
+int json_refuse(struct fault *f)
+{
+	return fault_set(f, FAULT_IO, "cannot write JSON, because a text is not valid UTF-8");
+}
+
 int json_print(FILE *out, json_t *j, struct fault *f)
 {
 	if (!j)
-		return fault_set(f, FAULT_IO, "out of memory for the JSON output");
+		return json_refuse(f);
 	int rc = json_dumpf(j, out, JSON_INDENT(2));
 	json_decref(j);
 	if (rc < 0 || fputc('\n', out) == EOF)
@@ -30,8 +35,6 @@ void json_fault(FILE *out, const struct fault *f)
 json_t *json_hex(struct span bytes)
 {
 	char *text = malloc(2 * bytes.size + 1);
-	if (!text)
-		return NULL;
 	hex_write(text, bytes.data, bytes.size);
 	json_t *j = json_string(text);
 	free(text);

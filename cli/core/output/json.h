@@ -8,12 +8,14 @@
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
 
-/* Prints the document and a newline; takes ownership of j. If j is NULL: FAULT_IO, no memory. */
+/* Fails for a value that Jansson did not build, because a text is invalid. */
+int json_refuse(struct fault *f);
+/* Prints the document and a newline; takes ownership of j. Fails if j is NULL. */
 int json_print(FILE *out, json_t *j, struct fault *f);
 /* {"fault":"INPUT","exit":65,"text":"..."} on one line. */
 void json_fault(FILE *out, const struct fault *f);
 
-/* The bytes in hexadecimal; NULL: no memory. */
+/* The bytes in hexadecimal. */
 json_t *json_hex(struct span bytes);
 /* The time in RFC 3339 format, in the given time zone. */
 json_t *json_time(int64_t ms, int zone_minutes);

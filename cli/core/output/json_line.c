@@ -97,13 +97,10 @@ static void scratch_keep(void *at)
 	(void)at;
 }
 
-int json_scratch_begin(void)
+void json_scratch_begin(void)
 {
 	scratch = arena_create(SCRATCH_BYTES, SIZE_MAX);
-	if (!scratch)
-		return -1;
 	json_set_alloc_funcs(scratch_get, scratch_keep);
-	return 0;
 }
 
 void json_scratch_end(void)

@@ -10,9 +10,8 @@
 int json_line_write(const json_t *j, FILE *out);
 
 /* Until json_scratch_end(), jansson allocates from one block, which that call frees at once. Values
- * that are made meanwhile need no json_decref(), and older ones must not be changed. -1: no
- * memory. */
-int json_scratch_begin(void);
+ * that are made meanwhile need no json_decref(), and older ones must not be changed. */
+void json_scratch_begin(void);
 void json_scratch_end(void);
 
 #endif

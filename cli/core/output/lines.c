@@ -9,10 +9,9 @@
 
 #include "proto/base/bytes.h"
 
-int lines_open(struct lines *l, int fd, struct fault *f)
+void lines_open(struct lines *l, int fd)
 {
 	*l = (struct lines){ .fd = fd, .text = malloc(LINE_MAX_BYTES) };
-	return l->text ? 0 : fault_set(f, FAULT_IO, "out of memory");
 }
 
 void lines_close(struct lines *l)

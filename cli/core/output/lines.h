@@ -17,7 +17,7 @@ struct lines {
 	int ended;
 };
 
-int lines_open(struct lines *l, int fd, struct fault *f);
+void lines_open(struct lines *l, int fd);
 void lines_close(struct lines *l);
 /* Whether lines_next() would block. */
 int lines_would_wait(const struct lines *l);

@@ -1,11 +1,11 @@
 /* Characters, and escaping of text from others for a terminal. */
 #include "cli/core/output/text.h"
 
-#include <locale.h>
+#include <ctype.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
-#include <wchar.h>
+#include <utf8proc.h>
 
 #define RING 16
 #define ROOM 256
@@ -60,10 +60,8 @@ const char *text_end(struct buffer *b)
 	if (b->failed || b->used == b->max) {
 		size_t most = b->max > sizeof dots ? b->max - sizeof dots : 0;
 		size_t kept = b->used < most ? b->used : most;
-		/* a character is not cut in two */
-		while (kept && kept < b->used && (b->data[kept] & 0xc0) == 0x80)
-			kept--;
-		b->used = kept;
+		if (kept < b->used)
+			b->used = character_boundary((const char *)b->data, kept);
 		b->failed = false;
 		write_bytes(b, dots, sizeof dots - 1);
 	}
@@ -73,10 +71,10 @@ const char *text_end(struct buffer *b)
 
 void text_capitals(struct buffer *b, const char *text)
 {
-	for (const char *at = text; *at; at++) {
-		const uint8_t byte = (uint8_t)*at;
-		const bool accent = at > text && (uint8_t)at[-1] == 0xc3 && byte >= 0xa0;
-		write_u8(b, (byte >= 'a' && byte <= 'z') || accent ? byte - 0x20 : byte);
+	for (unsigned size; *text; text += size) {
+		char capital[CHARACTER_BYTES_MAX];
+		const utf8proc_int32_t c = (utf8proc_int32_t)character_at(text, &size);
+		write_bytes(b, capital, character_put(capital, (uint32_t)utf8proc_toupper(c)));
 	}
 }
 
@@ -92,23 +90,10 @@ void text_url(struct buffer *b, const char *text)
 	}
 }
 
-/* Characters of French text beyond its letters. */
-#define NARROW_SPACE 0x202f
-#define APOSTROPHE 0x2019
-#define EURO 0x20ac
-
-/* The columns of a character. Only letters that neither French nor English has need the locale:
- * loading it takes longer than a whole answer. */
 static size_t columns_of(uint32_t c)
 {
-	static bool loaded;
-	if (c < 0x300 || c == NARROW_SPACE || c == APOSTROPHE || c == EURO || c & NO_CHARACTER)
-		return 1;
-	if (!loaded)
-		setlocale(LC_CTYPE, "C.UTF-8");
-	loaded = true;
-	int width = wcwidth((wchar_t)c);
-	return width >= 0 ? (size_t)width : 1;
+	/* Below the combining accents, every character has one column. */
+	return c < 0x300 || c & NO_CHARACTER ? 1 : (size_t)utf8proc_charwidth((utf8proc_int32_t)c);
 }
 
 size_t text_fit(const char *text, size_t size, size_t columns, size_t *width)
@@ -133,19 +118,28 @@ size_t text_width(const char *text, size_t size)
 	return width;
 }
 
+char text_take_plain(const char **at)
+{
+	unsigned size;
+	utf8proc_int32_t part[4] = { (utf8proc_int32_t)character_at(*at, &size) };
+	*at += size;
+	if (size > 1)
+		utf8proc_decompose_char(part[0], part, 4, UTF8PROC_DECOMPOSE, NULL);
+	return part[0] > 0 && part[0] < 0x80 && isalnum(part[0]) ? (char)tolower(part[0]) : '\0';
+}
+
+bool text_begins_with(const char *text, const char *letters)
+{
+	const char first = text_take_plain(&text);
+	return first && strchr(letters, first);
+}
+
 char title_next_letter(const char **at)
 {
-	static const char plain[] = "aaaaaaaceeeeiiiidnooooo-ouuuuyty";   /* U+00E0 to U+00FF */
-	while (**at) {
-		const unsigned char c = (unsigned char)*(*at)++;
-		if (c >= 'A' && c <= 'Z')
-			return (char)(c - 'A' + 'a');
-		if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
-			return (char)c;
-		if (c == 0xc3 && **at)
-			return plain[(unsigned char)*(*at)++ & 0x1f];
-	}
-	return 0;
+	char letter = '\0';
+	while (**at && !letter)
+		letter = text_take_plain(at);
+	return letter;
 }
 
 bool title_equal(const char *a, const char *b)

@@ -18,8 +18,7 @@ const char *safe_sentence(const char *text);
 const char *safe_log(const char *origin);
 /* Ends the text that was written to b and returns it. What did not fit is replaced by "...". */
 const char *text_end(struct buffer *b);
-/* Appends words of our own in capitals. Those of Latin letters with accents, 0xc3 in UTF-8, stand
- * 0x20 before them, as in ASCII. */
+/* Appends valid UTF-8 in capitals. */
 void text_capitals(struct buffer *b, const char *text);
 /* Appends text as a part of an address, with %20 for a space. */
 void text_url(struct buffer *b, const char *text);
@@ -29,6 +28,11 @@ size_t text_width(const char *text, size_t size);
 /* Returns the number of bytes that fit in these columns, and sets *width to their columns. */
 size_t text_fit(const char *text, size_t size, size_t columns, size_t *width);
 
+/* Takes one character. Returns it in lower case and without its accent, or 0 if that is no letter
+ * or digit of ASCII. */
+char text_take_plain(const char **at);
+/* Whether the text begins with one of these small letters, apart from case and accent. */
+bool text_begins_with(const char *text, const char *letters);
 /* Takes the next letter or digit, in lower case and without its accent. Returns 0 at the end. */
 char title_next_letter(const char **at);
 /* Whether two titles are equal but for case, accents, blanks and punctuation. */

@@ -48,15 +48,14 @@ static const char *entry_name(const struct life_line *line, char out[REFERENCE_M
 }
 
 /* `first` is the arrival, or else the announcement. */
-static int add_row(struct collection *c, struct donor_row *row, const struct life_line *first,
-		   struct fault *f)
+static void add_row(struct collection *c, struct donor_row *row, const struct life_line *first)
 {
 	struct donations *d = c->out;
 	char key[TEXT_MAX + 1 + REFERENCE_MAX], entry[REFERENCE_MAX];
 	snprintf(key, sizeof key, "%s %s", row->device, entry_name(first, entry));
 	if (c->source == SOURCE_ACTIONS) {
 		if (!json_object_get(c->arrivals, entry))
-			return 0;
+			return;
 		row->is_in_year = year_of(first) == d->year;
 	}
 	memcpy(row->entry, entry, sizeof entry);
@@ -65,17 +64,15 @@ static int add_row(struct collection *c, struct donor_row *row, const struct lif
 		row->listed_ms = row->day_ms;
 	row->source = c->source;
 	if (json_object_get(c->known, key))
-		return 0;
+		return;
 	if (event_donor_type(first->input->event) && row->day_ms >= c->typed_ms) {
 		d->donor.type = (int)event_donor_type(first->input->event);
 		c->typed_ms = row->day_ms;
 	}
-	if (json_object_set_nocheck(c->known, key, json_true()) < 0
-	    || json_object_set_nocheck(c->entries, entry, json_true()) < 0
-	    || !ARRAY_MORE(d->at, d->count, d->room))
-		return fault_set(f, FAULT_IO, "no memory");
+	json_object_set_nocheck(c->known, key, json_true());
+	json_object_set_nocheck(c->entries, entry, json_true());
+	ARRAY_MORE(d->at, d->count, d->room);
 	d->at[d->count++] = *row;
-	return 0;
 }
 
 /* Reads the lot and the donor's type, and returns the arrival, or else the announcement. */
@@ -99,8 +96,8 @@ static const struct life_line *read_origin(const struct life *l, const struct do
 	return o.arrival ? o.arrival : o.announcement;
 }
 
-static int add_device(struct collection *c, const struct donation *year,
-		      const struct donor_device *d, struct fault *f)
+static void add_device(struct collection *c, const struct donation *year,
+		       const struct donor_device *d)
 {
 	const struct life *l = &year->lives->life[d->life];
 	const struct life_input *named = life_identified(l);
@@ -119,10 +116,10 @@ static int add_device(struct collection *c, const struct donation *year,
 	snprintf(row.device, sizeof row.device, "%s", d->name);
 	snprintf(row.model, sizeof row.model, "%s", model ? model : "");
 	const struct life_line *first = read_origin(l, d, &row, &c->out->donor.type);
-	return add_row(c, &row, first ? first : l->line, f);
+	add_row(c, &row, first ? first : l->line);
 }
 
-static int add_disk(struct collection *c, const struct donor_loose *disk, struct fault *f)
+static void add_disk(struct collection *c, const struct donor_loose *disk)
 {
 	const char *lot = disk->arrival->input->event->lot;
 	struct donor_row row = {
@@ -134,44 +131,40 @@ static int add_disk(struct collection *c, const struct donor_loose *disk, struct
 	};
 	snprintf(row.device, sizeof row.device, "%s", disk->part->said);
 	snprintf(row.lot, sizeof row.lot, "%s", lot ? lot : "");
-	return add_row(c, &row, disk->arrival, f);
+	add_row(c, &row, disk->arrival);
 }
 
-static int add_list(struct donations *d, const struct announcement *a, struct fault *f)
+static void add_list(struct donations *d, const struct announcement *a)
 {
 	const char *lot = a->line->input->event->lot;
-	if (!ARRAY_MORE(d->list, d->list_count, d->list_room))
-		return fault_set(f, FAULT_IO, "no memory");
+	ARRAY_MORE(d->list, d->list_count, d->list_room);
 	struct donor_row *row = &d->list[d->list_count++];
 	*row = (struct donor_row){ .listed_ms = civil_ms(a->line),
 				   .summary.announced = a->unfilled };
 	snprintf(row->lot, sizeof row->lot, "%s", lot ? lot : "");
 	entry_name(a->line, row->entry);
-	return 0;
 }
 
-static int add_view(struct collection *c, const struct view *v, struct donor_choice choice,
-		    struct fault *f)
+static void add_view(struct collection *c, const struct view *v, struct donor_choice choice)
 {
 	struct donation all;
 	choice.year = c->out->year;
 	choice.keeps_other_years = true;
 	choice.workshop = c->member;
-	int rc = donor_collect(&v->lives, &v->parts, &choice, &all);
-	if (rc < 0)
-		fault_set(f, FAULT_IO, "no memory");
-	for (unsigned i = 0; rc == 0 && i < all.count + all.absent; i++)
-		rc = add_device(c, &all, &all.device[i], f);
-	for (unsigned i = 0; rc == 0 && i < all.loose_count; i++)
-		rc = add_disk(c, &all.loose[i], f);
-	for (unsigned i = 0; rc == 0 && i < all.list_count; i++)
-		rc = all.list[i].unfilled ? add_list(c->out, &all.list[i], f) : 0;
+	donor_collect(&v->lives, &v->parts, &choice, &all);
+	for (unsigned i = 0; i < all.count + all.absent; i++)
+		add_device(c, &all, &all.device[i]);
+	for (unsigned i = 0; i < all.loose_count; i++)
+		add_disk(c, &all.loose[i]);
+	for (unsigned i = 0; i < all.list_count; i++) {
+		if (all.list[i].unfilled)
+			add_list(c->out, &all.list[i]);
+	}
 	const struct donor_summary unlisted = donor_summary(&all, NULL);
 	donor_summary_add(&c->out->unlisted, &unlisted);
 	c->out->is_cut |= v->bundle.message->cut;
 	reach_add(&c->out->reach, &v->reach);
 	donor_clear(&all);
-	return rc;
 }
 
 /* Keeps `key` only while one source has all devices of the year. */
@@ -194,7 +187,7 @@ static int add_events(struct collection *c, const char *key, struct fault *f)
 		return 0;
 	int rc = query_ask(&k, c->home, key, TRAC__LOOKUP_SCOPE__LOOKUP_DONOR, f);
 	if (rc == 0)
-		rc = add_view(c, &k.view, (struct donor_choice){ .donor = key }, f);
+		add_view(c, &k.view, (struct donor_choice){ .donor = key });
 	query_clear(&k);
 	note_key(c, key);
 	c->source++;
@@ -219,11 +212,11 @@ static int add_named_events(struct collection *c, const char *name, struct fault
 static int note_arrival(void *ctx, const char *device, const struct life_line *line,
 			struct fault *f)
 {
+	(void)f;
 	struct collection *c = ctx;
 	char entry[REFERENCE_MAX];
-	if (json_object_set_nocheck(c->arrivals, entry_name(line, entry), json_true()) < 0
-	    || json_object_set_nocheck(c->devices, device, json_true()) < 0)
-		return fault_set(f, FAULT_IO, "no memory");
+	json_object_set_nocheck(c->arrivals, entry_name(line, entry), json_true());
+	json_object_set_nocheck(c->devices, device, json_true());
 	return 0;
 }
 
@@ -245,7 +238,7 @@ static int add_actions(struct collection *c, struct fault *f)
 							.count = choice.device_count },
 			       f);
 		if (rc == 0)
-			rc = add_view(c, &k.view, choice, f);
+			add_view(c, &k.view, choice);
 		query_clear(&k);
 		choice.device_count = 0;
 	}

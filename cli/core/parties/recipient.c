@@ -14,12 +14,9 @@ static Trac__Event *open_event(const ProtobufCBinaryData *bytes)
 	return bytes->len ? event_open((struct span){ bytes->data, bytes->len }, &ignored) : NULL;
 }
 
-static int read_reply(struct recipient_records *out, const Trac__RecipientsReply *r,
-		      struct fault *f)
+static void read_reply(struct recipient_records *out, const Trac__RecipientsReply *r)
 {
 	out->at = calloc(r->n_event + 1, sizeof *out->at);
-	if (!out->at)
-		return fault_set(f, FAULT_IO, "no memory");
 	/* The first pass takes the records that stand. */
 	for (int pass = 0; pass < 2; pass++) {
 		for (size_t i = 0; i < r->n_event; i++) {
@@ -33,7 +30,6 @@ static int read_reply(struct recipient_records *out, const Trac__RecipientsReply
 			out->count += !is_withdrawn;
 		}
 	}
-	return 0;
 }
 
 int parties_ask_recipients(struct recipient_records *out, const char *home,
@@ -41,7 +37,9 @@ int parties_ask_recipients(struct recipient_records *out, const char *home,
 {
 	*out = (struct recipient_records){ 0 };
 	Trac__Reply *r = client_recipients(home, q, f);
-	int rc = r ? read_reply(out, r->recipients, f) : -1;
+	int rc = r ? 0 : -1;
+	if (r)
+		read_reply(out, r->recipients);
 	unpack_free(r);
 	if (rc == 0 && q->forget && out->total)
 		home_note_erasure(home);

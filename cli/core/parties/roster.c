@@ -72,9 +72,8 @@ static int add_donor(struct donor_roster *out, const char *home, const struct gi
 	const bool is_erased = !*d.number && (people_code_size(d.name) || alias_is(d.name));
 	if (is_erased || json_object_get(seen, key))
 		return 0;
-	if (!ARRAY_MORE(out->at, out->count, out->room)
-	    || json_object_set_nocheck(seen, key, json_true()) < 0)
-		return fault_set(f, FAULT_IO, "no memory");
+	ARRAY_MORE(out->at, out->count, out->room);
+	json_object_set_nocheck(seen, key, json_true());
 	d.type = g->type ? g->type : d.type;
 	out->at[out->count++] = (struct roster_entry){ d, g->time_ms };
 	return 0;
@@ -85,8 +84,6 @@ static int resolve(struct donor_roster *out, const char *home, json_t *texts, un
 {
 	struct gift *all = calloc(json_object_size(texts) + 1, sizeof *all);
 	size_t count = 0;
-	if (!all)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (void *at = json_object_iter(texts); at; at = json_object_iter_next(texts, at)) {
 		struct gift *g = &all[count++];
 		g->text = json_object_iter_key(at);

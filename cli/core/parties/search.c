@@ -14,10 +14,7 @@
 static struct party_match *add_match(struct party_matches *all, const char *device,
 				     const char *name, int64_t day_ms)
 {
-	if (!ARRAY_MORE(all->at, all->count, all->room)) {
-		all->has_more = true;
-		return NULL;
-	}
+	ARRAY_MORE(all->at, all->count, all->room);
 	struct party_match *m = &all->at[all->count++];
 	*m = (struct party_match){ .day_ms = day_ms };
 	snprintf(m->device, sizeof m->device, "%s", device);

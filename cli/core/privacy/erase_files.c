@@ -95,8 +95,7 @@ static int search_file(struct searching *s, const struct hash *h, struct buffer 
 		return 0;
 	if (may_cut)
 		add_text(e, N_("attached file"), excerpt);
-	if (!ARRAY_MORE(e->kept, e->count, e->room))
-		return fault_set(s->f, FAULT_IO, "out of memory");
+	ARRAY_MORE(e->kept, e->count, e->room);
 	if (attach_readers(e->home, h->b, note_reader, &e->readers, s->f) < 0)
 		return -1;
 	e->cut += may_cut;

@@ -486,7 +486,7 @@ static int make_answer(struct search *s, struct personal_data *out, struct fault
 	if (s->q->form == PERSONAL_PAGE
 	    && person_write_page(out, s->q, s->who.name, &s->own, s->unsearched, f) < 0)
 		return -1;
-	return out->lacks_memory ? fault_set(f, FAULT_IO, "out of memory") : 0;
+	return 0;
 }
 
 static void search_init(struct search *s, const struct personal_request *q)

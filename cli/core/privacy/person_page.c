@@ -51,10 +51,9 @@ __attribute__((format(printf, 3, 4))) static void add_line(struct personal_data 
 	char *text;
 	va_list args;
 	va_start(args, format);
-	if (ARRAY_MORE(d->line, d->count, d->capacity) && vasprintf(&text, format, args) >= 0)
+	ARRAY_MORE(d->line, d->count, d->capacity);
+	if (vasprintf(&text, format, args) >= 0)
 		d->line[d->count++] = (struct personal_line){ style, text };
-	else
-		d->lacks_memory = true;
 	va_end(args);
 }
 

@@ -46,5 +46,5 @@ int paper_write(const struct paper *p, const char *home, struct buffer *out, str
 	if (paper_fill(p, home, out, f) < 0)
 		return -1;
 	write_format(out, "</body>\n</html>\n");
-	return out->failed ? fault_set(f, FAULT_FULL, "not enough memory for the document") : 0;
+	return buffer_check(out, FAULT_WORDS("the document"), f);
 }

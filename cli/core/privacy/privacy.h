@@ -45,7 +45,6 @@ struct personal_data {
 	size_t omitted;  /* the number of records that are not certainly the person's */
 	struct personal_line *line; /* the page */
 	unsigned count, capacity;
-	bool lacks_memory;
 };
 
 /* Fails with FAULT_INPUT if a page for the person would concern several people. Call

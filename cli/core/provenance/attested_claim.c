@@ -4,10 +4,9 @@
 
 #include "cli/core/provenance/provenance.h"
 
-static int claim_begin(struct claim *c, const struct view *v, struct fault *f)
+static void claim_begin(struct claim *c, const struct view *v)
 {
 	*c = (struct claim){ .device = calloc(v->bundle.count + 1, sizeof *c->device) };
-	return c->device ? 0 : fault_set(f, FAULT_IO, "no memory");
 }
 
 static void add_entry(struct claim *c, const struct view *v, const struct proved_entry *e)
@@ -40,16 +39,14 @@ static void add_loose_disks(struct claim *c, const struct view *v)
 	}
 }
 
-int claim_of_lookup(struct claim *out, const struct view *v, struct fault *f)
+void claim_of_lookup(struct claim *out, const struct view *v)
 {
-	if (claim_begin(out, v, f) < 0)
-		return -1;
+	claim_begin(out, v);
 	for (unsigned i = 0; i < v->lives.count; i++) {
 		if (v->asked[i])
 			add_life(out, v, &v->lives.life[i]);
 	}
 	add_loose_disks(out, v);
-	return 0;
 }
 
 /* Adds those entries of the bundle's log by which the attestation names devices. */
@@ -78,12 +75,11 @@ static void add_attested(struct claim *c, const struct view *v, const struct att
 	}
 }
 
-int claim_of_file(struct claim *out, const struct view *v, struct fault *f)
+void claim_of_file(struct claim *out, const struct view *v)
 {
 	struct buffer all = { .max = ATTESTATIONS_BYTES_MAX };
 	struct attestation first = { .log = NULL };
-	if (claim_begin(out, v, f) < 0)
-		return -1;
+	claim_begin(out, v);
 	/* completeness_read() verifies the signature, and reports any damage. */
 	if (attestations_extract(v->bundle.message, &all) && all.used > 0
 	    && attestation_take(&(struct span){ all.data, all.used }, &first))
@@ -91,11 +87,10 @@ int claim_of_file(struct claim *out, const struct view *v, struct fault *f)
 	attestation_clear(&first);
 	buffer_clear(&all);
 	if (out->device_count > 0)
-		return 0;
+		return;
 	for (unsigned i = 0; i < v->lives.count; i++)
 		add_life(out, v, &v->lives.life[i]);
 	add_loose_disks(out, v);
-	return 0;
 }
 
 bool claim_has_life(const struct claim *c, const struct view *v, const struct life *l)
@@ -108,16 +103,14 @@ bool claim_has_life(const struct claim *c, const struct view *v, const struct li
 	return false;
 }
 
-int claim_of_certificate(struct claim *out, const struct view *v, const struct donation *p,
-			 const struct donor_choice *choice, struct fault *f)
+void claim_of_certificate(struct claim *out, const struct view *v, const struct donation *p,
+			  const struct donor_choice *choice)
 {
-	if (claim_begin(out, v, f) < 0)
-		return -1;
+	claim_begin(out, v);
 	if (!choice->lot && !choice->receipt && choice->device_count == 0)
 		donor_number(choice->donor, out->donor);
 	for (unsigned i = 0; i < p->count + p->absent; i++)
 		add_life(out, v, &v->lives.life[p->device[i].life]);
 	for (unsigned i = 0; i < p->loose_count; i++)
 		add_entry(out, v, view_entry(v, p->loose[i].arrival));
-	return 0;
 }

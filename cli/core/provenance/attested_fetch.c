@@ -15,7 +15,7 @@
 #define PAUSE_FIRST_MS 100
 #define WAIT_MS 5000
 
-/* NULL: tracd has refused, or there is no memory. */
+/* NULL: tracd has refused. */
 static Trac__Reply *ask(const struct view *v, const struct claim *claim)
 {
 	const struct opened_bundle *b = &v->bundle;
@@ -26,8 +26,6 @@ static Trac__Reply *ask(const struct view *v, const struct claim *claim)
 	Trac__Reply *reply = NULL;
 	struct fault ignored;
 	body.log = (Trac__AttestLog **)calloc(b->log_count, sizeof *body.log);
-	if (!log || !index || !body.log)
-		goto out;
 	for (unsigned i = 1; i < b->log_count; i++) {
 		const unsigned first = b->log[i].first, end = first + b->log[i].count;
 		Trac__AttestLog *l = body.log[body.n_log++] = &log[i];
@@ -45,7 +43,6 @@ static Trac__Reply *ask(const struct view *v, const struct claim *claim)
 	request.body_case = TRAC__REQUEST__BODY_ATTEST;
 	request.attest = &body;
 	reply = client_ask_once(v->home, &request, TRAC__REPLY__BODY_ATTEST, &ignored);
-out:
 	free((void *)body.log);
 	free(index);
 	free(log);
@@ -78,8 +75,8 @@ struct collection {
 	bool is_silent;                /* In that round, hubs were asked and none answered. */
 };
 
-static int collect(struct collection *c, const struct opened_bundle *b, const struct claim *claim,
-		   const ProtobufCBinaryData *text, struct fault *f)
+static void collect(struct collection *c, const struct opened_bundle *b, const struct claim *claim,
+		    const ProtobufCBinaryData *text)
 {
 	struct completeness one;
 	struct attestation parsed;
@@ -88,10 +85,9 @@ static int collect(struct collection *c, const struct opened_bundle *b, const st
 	const bool is_one = attestation_take(&rest, &parsed) && rest.size == 0;
 	attestation_clear(&parsed);
 	if (!is_one)
-		return 0;
-	const int rc = completeness_check(&one, b, (struct span){ text->data, text->len }, claim,
-					  f);
-	const struct member *hub = rc == 0 ? one.hub[0] : NULL;
+		return;
+	completeness_check(&one, b, (struct span){ text->data, text->len }, claim);
+	const struct member *hub = one.hub[0];
 	if (hub && completeness_is_refuted(&one)) {
 		c->objector = hub;
 	} else if (hub && c->count < ATTESTATIONS_MAX && hub != c->hub[0]
@@ -101,27 +97,23 @@ static int collect(struct collection *c, const struct opened_bundle *b, const st
 		write_bytes(&c->all, text->data, text->len);
 	}
 	completeness_clear(&one);
-	return rc;
 }
 
 /* Repeats the request while a hub that may still attest lacks recent entries or is busy. */
-static int collect_all(struct collection *c, const struct view *v, const struct claim *claim,
-		       struct fault *f)
+static void collect_all(struct collection *c, const struct view *v, const struct claim *claim)
 {
 	const int64_t deadline = clock_steady_ms() + WAIT_MS;
 	for (unsigned pause_ms = PAUSE_FIRST_MS;; pause_ms *= 2) {
 		Trac__Reply *r = ask(v, claim);
-		int rc = 0;
 		c->is_last_round = !r || !r->attest->later
 				   || clock_steady_ms() + pause_ms > deadline;
 		c->shortfall = r && r->asked ? r->asked->shortfall : 0;
 		c->is_silent = is_unanswered(r);
-		for (size_t i = 0; r && rc == 0 && i < r->attest->n_attestation; i++)
-			rc = collect(c, &v->bundle, claim, &r->attest->attestation[i], f);
+		for (size_t i = 0; r && i < r->attest->n_attestation; i++)
+			collect(c, &v->bundle, claim, &r->attest->attestation[i]);
 		unpack_free(r);
-		if (rc < 0 || c->is_last_round || c->is_silent || c->objector
-		    || c->count == ATTESTATIONS_MAX)
-			return rc;
+		if (c->is_last_round || c->is_silent || c->objector || c->count == ATTESTATIONS_MAX)
+			return;
 		usleep(pause_ms * 1000);
 	}
 }
@@ -146,7 +138,7 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 	buffer_init(&c.all, attestations_room(v->bundle.message));
 	if (v->pending == 0 && !has_forked_entry(&v->bundle) && !v->bundle.message->cut
 	    && (claim->device_count || *claim->donor))
-		rc = collect_all(&c, v, claim, f);
+		collect_all(&c, v, claim);
 	else if (is_strict)
 		rc = attested_check_line(v, claim, f);
 	if (rc == 0 && c.objector && attempt < ATTESTED_LOOKUPS_MAX) {
@@ -178,7 +170,6 @@ int attested_fetch(struct completeness *out, struct query *k, const struct claim
 	buffer_clear(&k->attestations);
 	k->attestations = c.all;
 	if (rc == 0)
-		rc = completeness_check(out, &v->bundle, (struct span){ c.all.data, c.all.used },
-					claim, f);
+		completeness_check(out, &v->bundle, (struct span){ c.all.data, c.all.used }, claim);
 	return rc;
 }

@@ -130,8 +130,8 @@ static int fetch(struct query *k, struct client *c, Trac__LookupRequest *lookup,
 	unpack_free(r);
 	if (is_refused)
 		return -1;
-	if (v->bytes.failed)
-		return fault_set(f, FAULT_IO, "out of memory");
+	if (buffer_check(&v->bytes, FAULT_WORDS("the answer"), f) < 0)
+		return -1;
 	return view_verify_own(v, c->home, f);
 }
 

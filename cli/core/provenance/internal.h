@@ -11,10 +11,10 @@ const struct part_life *view_select(struct view *v, const char *text);
 int view_verify_own(struct view *v, const char *home, struct fault *f);
 /* For a caller that needs the events to choose the texts for view_fold(). Until then, event[i] is
  * entry i of the bundle, without typed texts, or NULL if the entry is not an event. */
-int view_decode(struct view *v, struct fault *f);
+void view_decode(struct view *v);
 /* Reads and folds the events again with these texts. Unless asks_all is set, the serial numbers
  * that were asked for also replace their shared codes. The bundle stays open. */
-int view_fold(struct view *v, struct texts *typed, struct fault *f);
+void view_fold(struct view *v, struct texts *typed);
 /* Replaces hand-overs with their complete versions from the private database. */
 int view_complete(struct view *v, const ProtobufCBinaryData *whole, size_t count, struct fault *f);
 

@@ -169,14 +169,14 @@ int numbers_check(const char *home, char *const *number, unsigned count, number_
 
 /* The caller frees out->device, also after a failure. */
 /* The claim of a bundle that is being made: the devices that its query names. */
-int claim_of_lookup(struct claim *out, const struct view *v, struct fault *f);
+void claim_of_lookup(struct claim *out, const struct view *v);
 /* The claim of a bundle that was received. Nobody signs its query, so the claim has the devices
  * that its first attestation names, or else all. */
-int claim_of_file(struct claim *out, const struct view *v, struct fault *f);
+void claim_of_file(struct claim *out, const struct view *v);
 bool claim_has_life(const struct claim *c, const struct view *v, const struct life *l);
 /* The claim of a certificate: the devices in p, which were selected from v by choice. */
-int claim_of_certificate(struct claim *out, const struct view *v, const struct donation *p,
-			 const struct donor_choice *choice, struct fault *f);
+void claim_of_certificate(struct claim *out, const struct view *v, const struct donation *p,
+			  const struct donor_choice *choice);
 
 /* Pauses and returns true if the caller should repeat its lookup, because a signature or a
  * cosignature is about to arrive. *pauses begins at 0. The pauses total at most eight seconds. */

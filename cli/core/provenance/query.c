@@ -19,13 +19,17 @@ int query_fold(struct query *k, const struct query_request *q, struct fault *f)
 {
 	struct view *v = &k->view;
 	struct texts *typed = NULL;
-	if (q->choose_texts)
-		return view_decode(v, f) < 0 || q->choose_texts(q->context, v, &typed, f) < 0 ? -1
-			: view_fold(v, typed, f);
+	if (q->choose_texts) {
+		view_decode(v);
+		if (q->choose_texts(q->context, v, &typed, f) < 0)
+			return -1;
+		view_fold(v, typed);
+		return 0;
+	}
 	typed = v->home ? typed_open(v->home) : NULL;
-	const int rc = view_fold(v, typed, f);
+	view_fold(v, typed);
 	typed_close(typed);
-	return rc;
+	return 0;
 }
 
 static Trac__LookupRequest make_lookup(const struct query_request *q)
@@ -160,8 +164,6 @@ int query_complete(struct query *k, bool is_optional, struct fault *f)
 	Trac__Reply *r;
 	size_t count = 0;
 	ProtobufCBinaryData *id = calloc(v->count + 1, sizeof *id);
-	if (!id)
-		return fault_set(f, FAULT_FULL, "not enough memory");
 	for (unsigned i = 0; i < v->count; i++) {
 		const Trac__Event *e = v->event[i];
 		if (e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE && e->has_kept)

@@ -83,14 +83,12 @@ static bool life_tells(const struct life *l, struct sought *s)
 
 /* Marks the devices that the query asks for: those with the identifier; else those whose events
  * name it, as that of a disk; else (the query is the reference of an event) all. */
-static int view_ask(struct view *v, struct fault *f)
+static void view_ask(struct view *v)
 {
 	struct sought s;
 	free(v->asked);
 	v->asked_count = 0;
 	v->asked = calloc(v->lives.count + 1, sizeof *v->asked);
-	if (!v->asked)
-		return fault_set(f, FAULT_IO, "no memory");
 	const char *query = v->bundle.message->query;
 	s.count = ident_readings(query && !v->asks_all ? query : "", s.value);
 	for (unsigned i = 0; i < v->lives.count; i++) {
@@ -106,7 +104,6 @@ static int view_ask(struct view *v, struct fault *f)
 		memset(v->asked, true, v->lives.count * sizeof *v->asked);
 		v->asked_count = v->lives.count;
 	}
-	return 0;
 }
 
 const struct part_life *view_select(struct view *v, const char *text)
@@ -158,49 +155,46 @@ static void restore_texts(struct texts *typed, Trac__Event **event, unsigned cou
 }
 
 /* The user knows the serial numbers that they asked for, even if this node does not. */
-static int restore_asked(struct view *v)
+static void restore_asked(struct view *v)
 {
 	char *const *query = &v->bundle.message->query;
 	struct texts *asked = NULL;
-	const int rc = typed_pick_serials(v->listed ? v->listed : query,
-					  v->listed ? v->listed_count : *query != NULL, v->event,
-					  v->bundle.count, &asked);
-	if (rc == 0 && asked)
+	typed_pick_serials(v->listed ? v->listed : query,
+			   v->listed ? v->listed_count : *query != NULL, v->event, v->bundle.count,
+			   &asked);
+	if (asked)
 		restore_texts(asked, v->event, v->bundle.count);
 	typed_close(asked);
-	return rc;
 }
 
 int view_open(struct view *v, struct span bundle, const uint8_t authority_key[KEY_SIZE],
 	      struct texts *typed, struct fault *f)
 {
 	*v = (struct view){ .reach = { .need = POLICY_DEFAULT } };
-	return bundle_open(&v->bundle, bundle, authority_key, f) < 0 ? -1 : view_fold(v, typed, f);
+	if (bundle_open(&v->bundle, bundle, authority_key, f) < 0)
+		return -1;
+	view_fold(v, typed);
+	return 0;
 }
 
-int view_decode(struct view *v, struct fault *f)
+void view_decode(struct view *v)
 {
 	const size_t room = v->bundle.count + 1;
 	struct fault ignored;
 	clear_events(v);
 	v->event = calloc(room, sizeof *v->event);
 	v->entry = calloc(room, sizeof *v->entry);
-	if (!v->event || !v->entry)
-		return fault_set(f, FAULT_IO, "no memory for %u events", v->bundle.count);
 	for (unsigned i = 0; i < v->bundle.count; i++)
 		v->event[i] = event_open(v->bundle.entry[i].bytes, &ignored);
 	v->is_decoded = true;
-	return 0;
 }
 
-static int compute(struct view *v, struct fault *f)
+static void compute(struct view *v)
 {
-	const int rc = history_compute(&v->history);
+	history_compute(&v->history);
 	v->input = v->history.input;
 	v->lives = v->history.lives;
 	v->parts = v->history.parts;
-	if (rc < 0)
-		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
 	for (unsigned i = 0; v->entry && i < v->count; i++) {
 		const char *lot = v->event[i]->lot;
 		const struct span logged = v->entry[i]->bytes;
@@ -208,19 +202,17 @@ static int compute(struct view *v, struct fault *f)
 			|| !memmem(logged.data, logged.size, lot, strlen(lot)));
 	}
 	prefer_own(v);
-	return 0;
 }
 
-int view_fold(struct view *v, struct texts *typed, struct fault *f)
+void view_fold(struct view *v, struct texts *typed)
 {
-	if (!v->is_decoded && view_decode(v, f) < 0)
-		return -1;
+	if (!v->is_decoded)
+		view_decode(v);
 	if (typed)
 		restore_texts(typed, v->event, v->bundle.count);
-	if ((!v->asks_all && restore_asked(v) < 0)
-	    || history_add_bundle(&v->history, &v->bundle, v->event) < 0)
-		return fault_set(f, FAULT_IO, "not enough memory to process %u events",
-				 v->bundle.count);
+	if (!v->asks_all)
+		restore_asked(v);
+	history_add_bundle(&v->history, &v->bundle, v->event);
 	v->is_decoded = false;
 	for (unsigned i = 0; i < v->bundle.count; i++) {
 		const struct proved_entry *e = &v->bundle.entry[i];
@@ -237,7 +229,8 @@ int view_fold(struct view *v, struct texts *typed, struct fault *f)
 		v->entry[v->count] = e;
 		v->event[v->count++] = event;
 	}
-	return compute(v, f) < 0 ? -1 : view_ask(v, f);
+	compute(v);
+	view_ask(v);
 }
 
 int view_adopt_history(struct view *v, const char *identifier, struct member_log *members,
@@ -255,7 +248,11 @@ int view_adopt_history(struct view *v, const char *identifier, struct member_log
 	v->event = calloc(v->history.count + 1, sizeof *v->event);
 	for (; v->count < v->history.count; v->count++)
 		v->event[v->count] = (Trac__Event *)v->history.input[v->count].event;
-	return !v->bundle.message || compute(v, f) < 0 ? -1 : view_ask(v, f);
+	if (!v->bundle.message)
+		return -1;
+	compute(v);
+	view_ask(v);
+	return 0;
 }
 
 /* Replaces an event of the view by its typed form. */
@@ -265,11 +262,11 @@ static int replace_event(struct view *v, unsigned k, Trac__Event *typed, struct 
 	buffer_init(&b, SIZE_MAX);
 	recipient_complete(typed, v->event[k]);
 	pack(typed, &b);                       /* it borrows from the event that is freed below */
-	Trac__Event *own = b.failed ? NULL : unpack(&trac__event__descriptor,
-		(struct span){ b.data, b.used }, UNPACK_KEEP_UNKNOWN, f);
+	Trac__Event *own = unpack(&trac__event__descriptor, (struct span){ b.data, b.used },
+				  UNPACK_KEEP_UNKNOWN, f);
 	buffer_clear(&b);
 	if (!own)
-		return fault_set(f, FAULT_IO, "not enough memory to process %u events", v->count);
+		return -1;
 	unpack_free(v->event[k]);
 	v->input[k].event = v->event[k] = own;
 	return 0;
@@ -290,7 +287,8 @@ int view_complete(struct view *v, const ProtobufCBinaryData *whole, size_t count
 			return -1;
 	}
 	/* they name the same devices, in the same order */
-	return compute(v, f);
+	compute(v);
+	return 0;
 }
 
 bool view_is_other_version(const struct view *v, unsigned life)

@@ -70,18 +70,12 @@ static int check_token(struct client *c, uint8_t token[TOKEN_SIZE], struct fault
 	return rc;
 }
 
-static int replace(struct field *at, const char *name, const char *value, struct fault *f)
+static void replace(struct field *at, const char *name, const char *value)
 {
 	char *new_name = strdup(name), *new_value = strdup(value);
-	if (!new_name || !new_value) {
-		free(new_name);
-		free(new_value);
-		return fault_set(f, FAULT_IO, "no memory");
-	}
 	free(at->name);
 	free(at->value);
 	*at = (struct field){ new_name, new_value };
-	return 0;
 }
 
 int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default_id[EVENT_ID_SIZE],
@@ -116,8 +110,10 @@ int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default
 		fields_drop(l, "beneficiary");
 		return may_lack_token ? 0 : check_token(c, token, f);
 	}
-	if (beneficiary_ask(c, &commit, out, commitment, f) == 0)
-		return replace(at, "commitment", commitment, f);
+	if (beneficiary_ask(c, &commit, out, commitment, f) == 0) {
+		replace(at, "commitment", commitment);
+		return 0;
+	}
 	if (!may_lack_token || f->code != FAULT_ABSENT)
 		return -1;
 	out->is_new = false;

@@ -34,7 +34,6 @@ struct device_claim {
 struct claims {
 	unsigned count, room;
 	struct device_claim *at;
-	bool has_failed;
 };
 
 /* --- the claims of a selection of devices --- */
@@ -44,10 +43,8 @@ static void add_claim(struct claims *all, struct device_claim c, unsigned cycle,
 {
 	c.hash = claim_hash(c.device, cycle, type, value);
 	c.type = type;
-	if (ARRAY_MORE(all->at, all->count, all->room))
-		all->at[all->count++] = c;
-	else
-		all->has_failed = true;
+	ARRAY_MORE(all->at, all->count, all->room);
+	all->at[all->count++] = c;
 }
 
 static void add_device(struct claims *all, const struct life *l, const struct donor_device *d)
@@ -130,11 +127,7 @@ int claims_store(const char *home, const struct donation *p, const struct issued
 	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
 	int rc = db ? private_begin(db, f) : -1;
 	if (rc == 0)
-		rc = private_end(db,
-				 all.has_failed || hashes.failed
-					 ? fault_set(f, FAULT_IO, "no memory")
-					 : put_certificate(db, p, &whole, f),
-				 f);
+		rc = private_end(db, put_certificate(db, p, &whole, f), f);
 	private_close(db);
 	buffer_clear(&hashes);
 	free(all.at);
@@ -146,10 +139,8 @@ int claims_store(const char *home, const struct donation *p, const struct issued
 static void add_choice(struct claims *all, const struct history *h, const struct donor_choice *c)
 {
 	struct donation p;
-	if (donor_collect(&h->lives, &h->parts, c, &p) < 0)
-		all->has_failed = true;
-	else
-		add_donation(all, &p);
+	donor_collect(&h->lives, &h->parts, c, &p);
+	add_donation(all, &p);
 	donor_clear(&p);
 }
 
@@ -222,8 +213,8 @@ static void add_lost(struct lost_claims *lost, const char *member, const struct 
 	add_versions(lost, member, c);
 }
 
-int claims_compare(struct lost_claims *lost, const char *member, const char *name,
-		   const struct history *before, const struct history *after, struct fault *f)
+void claims_compare(struct lost_claims *lost, const char *member, const char *name,
+		    const struct history *before, const struct history *after)
 {
 	struct claims old = { 0 }, new = { 0 };
 	char value[TEXT_MAX + 1];
@@ -239,7 +230,6 @@ int claims_compare(struct lost_claims *lost, const char *member, const char *nam
 	}
 	free(old.at);
 	free(new.at);
-	return old.has_failed || new.has_failed ? fault_set(f, FAULT_IO, "no memory") : 0;
 }
 
 void claims_clear(struct lost_claims *lost)

@@ -311,11 +311,11 @@ static int check_effect(struct check *k, const struct effect *effect, struct fau
 {
 	struct batch_queue *q = k->batch->queue;
 	struct history before = { 0 }, after = { 0 };
-	const bool is_allowed =
-		event_set_fold(&q->events, effect->device, q->first_unsent, &before, f) == 0
-		&& event_set_fold(&q->events, effect->device, EVENT_SET_ALL, &after, f) == 0
-		&& requests_check_restored(k->batch, &before, &after, f) == 0
-		&& (!effect->restores || check_not_moved(k, effect, &after, f) == 0);
+	event_set_fold(&q->events, effect->device, q->first_unsent, &before);
+	event_set_fold(&q->events, effect->device, EVENT_SET_ALL, &after);
+	const bool is_allowed = requests_check_restored(k->batch, &before, &after, f) == 0
+				&& (!effect->restores
+				    || check_not_moved(k, effect, &after, f) == 0);
 	const struct life_line *own =
 		is_allowed ? known_event(&after.lives, batch_id(k->batch, k->position)) : NULL;
 	if (effect->restores && own && own->notes & NOTE_OUT_OF_ORDER)

@@ -168,27 +168,23 @@ static void add_neighbours(json_t *names, const struct history *h, const char *n
 	}
 }
 
-static int compare_device(struct batch *b, const char *name, json_t *names,
-			  struct lost_claims *lost, struct fault *f)
+static void compare_device(struct batch *b, const char *name, json_t *names,
+			   struct lost_claims *lost)
 {
 	struct batch_queue *q = b->queue;
 	struct history before = { 0 }, after = { 0 };
-	int rc = event_set_fold(&q->events, name, q->first_unsent, &before, f);
-	if (rc == 0)
-		rc = event_set_fold(&q->events, name, EVENT_SET_ALL, &after, f);
+	event_set_fold(&q->events, name, q->first_unsent, &before);
+	event_set_fold(&q->events, name, EVENT_SET_ALL, &after);
 	lives_prefer(&before.lives, b->member);
 	lives_prefer(&after.lives, b->member);
-	if (rc == 0) {
-		add_neighbours(names, &before, name);
-		add_neighbours(names, &after, name);
-		rc = claims_compare(lost, b->member, name, &before, &after, f);
-	}
-	if (rc == 0 && b->options.is_correction && json_array_size(b->result.effects) < EFFECTS_MAX)
+	add_neighbours(names, &before, name);
+	add_neighbours(names, &after, name);
+	claims_compare(lost, b->member, name, &before, &after);
+	if (b->options.is_correction && json_array_size(b->result.effects) < EFFECTS_MAX)
 		compare_facts(b, name, read_facts(&before, name, b->member),
 			      read_facts(&after, name, b->member));
 	history_clear(&before);
 	history_clear(&after);
-	return rc;
 }
 
 int effects_find(struct batch *b, struct fault *f)
@@ -200,8 +196,7 @@ int effects_find(struct batch *b, struct fault *f)
 	/* An object keeps its order, so the neighbours that are added are visited too. */
 	for (void *at = json_object_iter(names); rc == 0 && at;
 	     at = json_object_iter_next(names, at))
-		rc = compare_device(b, json_string_value(json_object_iter_value(at)), names, &lost,
-				    f);
+		compare_device(b, json_string_value(json_object_iter_value(at)), names, &lost);
 	if (rc == 0)
 		rc = claims_find_documents(b, &lost, f);
 	claims_clear(&lost);

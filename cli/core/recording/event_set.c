@@ -42,11 +42,6 @@ static struct span bytes_of(const struct event_set *s, const struct item *item)
 	return (struct span){ s->bytes.data + item->offset, item->size };
 }
 
-static int refuse_memory(struct fault *f)
-{
-	return fault_set(f, FAULT_IO, "no memory");
-}
-
 void event_set_reset(struct event_set *s)
 {
 	buffer_clear(&s->bytes);
@@ -77,7 +72,7 @@ static void add_key(struct event_set *s, uint64_t hash)
 {
 	const uint32_t number = (uint32_t)(s->items.used / sizeof(struct item));
 	write_bytes(&s->key_items, &number, sizeof number);
-	s->key_items.failed |= hashtable_add(&s->by_key, hash) < 0;
+	hashtable_add(&s->by_key, hash);
 }
 
 /* The name of a lot may equal an identifier. */
@@ -158,7 +153,10 @@ static int add(struct event_set *s, const struct life_input *input, struct fault
 	if (input->index >= INDEX_PENDING)
 		index_request(s, input->event);
 	write_bytes(&s->items, &item, sizeof item);
-	return s->bytes.failed || s->items.failed || s->key_items.failed ? refuse_memory(f) : 0;
+	const struct buffer *fullest = s->items.failed       ? &s->items
+				       : s->key_items.failed ? &s->key_items
+							     : &s->bytes;
+	return buffer_check(fullest, FAULT_WORDS("the list"), f);
 }
 
 int event_set_add_unsent(struct event_set *s, const Trac__Event *e, const char *member,
@@ -267,7 +265,6 @@ struct search {
 	unsigned phone_events;
 	struct hashtable followed; /* the keys with many events, which most of these have too */
 	bool only_ids;             /* Identifiers and lots are not followed. */
-	bool has_failed;
 };
 
 /* tracd records an id only once, so a retry adds nothing to the history. A correction must follow
@@ -318,13 +315,15 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 		struct life_input input = item->input;
 		input.event = e;
 		input.author = item->author;
-		s->has_failed |= !e || history_own(s->history, e) < 0
-				 || history_add(s->history, &input) < 0;
+		if (!e)
+			return;
+		history_own(s->history, e);
+		history_add(s->history, &input);
 	}
 }
 
-int event_set_collect(struct event_set *set, const char *identifier, uint32_t limit,
-		      struct history *out, struct fault *f)
+void event_set_collect(struct event_set *set, const char *identifier, uint32_t limit,
+		       struct history *out)
 {
 	struct search s = { .set = set, .limit = limit, .history = out };
 	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];
@@ -336,19 +335,17 @@ int event_set_collect(struct event_set *set, const char *identifier, uint32_t li
 	for (unsigned i = 0; i < out->count; i++)
 		event_keys(out->input[i].event, follow_key, &s);
 	hashtable_clear(&s.followed);
-	return s.has_failed ? refuse_memory(f) : 0;
 }
 
-int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
-		   struct fault *f)
+void event_set_fold(struct event_set *s, const char *identifier, uint32_t limit,
+		    struct history *out)
 {
-	if (event_set_collect(s, identifier, limit, out, f) < 0)
-		return -1;
-	return history_compute(out) < 0 ? refuse_memory(f) : 0;
+	event_set_collect(s, identifier, limit, out);
+	history_compute(out);
 }
 
-int event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
-			 struct history *out, struct fault *f)
+void event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
+			  struct history *out)
 {
 	struct search s = { .set = set, .limit = limit, .history = out, .only_ids = true };
 	*out = (struct history){ 0 };
@@ -357,7 +354,7 @@ int event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE],
 	for (unsigned i = 0; i < out->count; i++)
 		event_keys(out->input[i].event, follow_key, &s);
 	hashtable_clear(&s.followed);
-	return s.has_failed || history_compute(out) < 0 ? refuse_memory(f) : 0;
+	history_compute(out);
 }
 
 bool event_set_has(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE], const char *author)

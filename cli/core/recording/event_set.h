@@ -58,14 +58,14 @@ void event_set_outdate(struct event_set *s);
 
 /* Finds the events of one identifier. Unsent events count if their number is below `limit`.
  * history_clear() is due also after a failure. */
-int event_set_collect(struct event_set *s, const char *identifier, uint32_t limit,
-		      struct history *out, struct fault *f);
+void event_set_collect(struct event_set *s, const char *identifier, uint32_t limit,
+		       struct history *out);
 /* The same, and computes the history. */
-int event_set_fold(struct event_set *s, const char *identifier, uint32_t limit, struct history *out,
-		   struct fault *f);
+void event_set_fold(struct event_set *s, const char *identifier, uint32_t limit,
+		    struct history *out);
 /* The same for one event, its corrections, and the event that it corrects. */
-int event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
-			 struct history *out, struct fault *f);
+void event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
+			  struct history *out);
 bool event_set_has(const struct event_set *s, const uint8_t id[EVENT_ID_SIZE], const char *author);
 
 #endif

@@ -240,7 +240,8 @@ int histories_collect(struct batch *b, const char *identifier, bool asks_hubs, s
 	if (batch_derive_ids(b, f) < 0 || histories_read(b, identifier, asks_hubs, f) < 0
 	    || histories_add_waiting(b, b->count, f) < 0)
 		return -1;
-	return event_set_collect(&b->queue->events, identifier, EVENT_SET_ALL, h, f);
+	event_set_collect(&b->queue->events, identifier, EVENT_SET_ALL, h);
+	return 0;
 }
 
 int batch_look(struct batch *b, const char *identifier, struct view *v, struct fault *f)

@@ -61,7 +61,7 @@ static int64_t last_ms(struct batch *b, const char *device, int64_t from_ms, int
 	if (histories_collect(b, device, false, &h, &ignored) < 0) {
 		last = identifier_is_known(&b->client, device) ? to_ms - 1 : last;
 		if (histories_add_waiting(b, b->count, &ignored) == 0)
-			event_set_collect(&b->queue->events, device, EVENT_SET_ALL, &h, &ignored);
+			event_set_collect(&b->queue->events, device, EVENT_SET_ALL, &h);
 	}
 	for (unsigned i = 0; i < h.count; i++) {
 		const int64_t ms = h.input[i].event->time_ms;

@@ -199,8 +199,8 @@ struct lost_claims {
 	char device[TEXT_MAX + 1]; /* the device of these arrivals, if there is only one */
 };
 /* Adds the claims about one device that hold only in the first history. */
-int claims_compare(struct lost_claims *lost, const char *member, const char *name,
-		   const struct history *before, const struct history *after, struct fault *f);
+void claims_compare(struct lost_claims *lost, const char *member, const char *name,
+		    const struct history *before, const struct history *after);
 /* Adds an effect for each document that has one of the claims. */
 int claims_find_documents(struct batch *b, const struct lost_claims *lost, struct fault *f);
 void claims_clear(struct lost_claims *lost);

@@ -336,8 +336,9 @@ static int hold_trial(struct trial *t, uint32_t limit, struct fault *f)
 	struct batch *b = t->batch;
 	const Trac__Event *e = t->one->event;
 	struct history *h = &t->history;
-	int rc = event_set_fold(&b->queue->events, event_lookup_key(e), limit, h, f);
-	t->input = rc == 0 ? find_input(h, b->member, e->id.data) : NULL;
+	event_set_fold(&b->queue->events, event_lookup_key(e), limit, h);
+	int rc = 0;
+	t->input = find_input(h, b->member, e->id.data);
 	if (t->input) {
 		const struct life *l = find_life(&h->lives, t->input->event);
 		const bool is_first = !l || l->line->input == t->input;
@@ -345,11 +346,11 @@ static int hold_trial(struct trial *t, uint32_t limit, struct fault *f)
 		t->found->is_retry = t->input->index
 				     != INDEX_PENDING + b->queue->first_unsent + t->position;
 		judge_outcome(t, l);
-		rc = first && history_rewind(h, t->input) < 0 ? fault_set(f, FAULT_IO, "no memory")
-							      : 0;
-		l = rc == 0 ? find_life(&h->lives, first) : NULL;
+		if (first)
+			history_rewind(h, t->input);
+		l = find_life(&h->lives, first);
 		judge_status(t, l);
-		if (rc == 0 && t->position < b->count && !t->one->annex.keeps_request)
+		if (t->position < b->count && !t->one->annex.keeps_request)
 			rc = requests_judge(b, t->position, l, f);
 		if (rc == 0 && t->position < b->count)
 			rc = replacement_judge(b, t->position, l, f);

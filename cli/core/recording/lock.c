@@ -89,9 +89,9 @@ void batch_depend_on(struct batch *b, const char *device, const struct view *v)
 static int check_device(struct batch *b, const char *device, uint64_t end, struct fault *f)
 {
 	struct history h = { 0 };
-	int rc = histories_read(b, device, false, f) < 0
-			 ? -1
-			 : event_set_fold(&b->queue->events, device, 0, &h, f);
+	int rc = histories_read(b, device, false, f);
+	if (rc == 0)
+		event_set_fold(&b->queue->events, device, 0, &h);
 	for (const struct life *l = h.lives.life; l < h.lives.life + h.lives.count; l++) {
 		for (unsigned i = 0; rc == 0 && i < l->line_count && life_is_meant(l, device);
 		     i++) {

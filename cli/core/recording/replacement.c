@@ -15,9 +15,9 @@ static int is_in_after_sales(struct batch *b, unsigned position, const Trac__Eve
 	struct history h = { 0 };
 	if (!device || earlier->body_case != TRAC__EVENT__BODY_MADE_AVAILABLE)
 		return 0;
-	int rc = event_set_look_up(set, &b->client, &device, 1, false, f) < 0
-			 ? -1
-			 : event_set_fold(set, device, b->queue->first_unsent + position, &h, f);
+	int rc = event_set_look_up(set, &b->client, &device, 1, false, f);
+	if (rc == 0)
+		event_set_fold(set, device, b->queue->first_unsent + position, &h);
 	const struct life *l = rc == 0 ? life_meant(&h.lives, device) : NULL;
 	if (l && l->in_repair && l->hand_over_count)
 		rc = l->line[l->hand_over[l->hand_over_count - 1].line].input->event->time_ms

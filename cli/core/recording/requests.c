@@ -172,9 +172,9 @@ static int is_taken(struct batch *b, unsigned position, const struct life *befor
 	if (!request_has_device(r) || (before && life_is_meant(before, device)))
 		return 0;
 	struct event_set *set = &b->queue->events;
-	int rc = event_set_look_up(set, &b->client, &device, 1, false, f) < 0
-			 ? -1
-			 : event_set_fold(set, device, b->queue->first_unsent + position, &h, f);
+	int rc = event_set_look_up(set, &b->client, &device, 1, false, f);
+	if (rc == 0)
+		event_set_fold(set, device, b->queue->first_unsent + position, &h);
 	if (rc == 0)
 		rc = request_is_promised(r, life_meant(&h.lives, device));
 	history_clear(&h);

@@ -97,10 +97,12 @@ int resolve_device(struct batch *b, struct queued_event *one, struct fault *f)
 	ident_normalise(e->device[0], &s.typed);
 	if (*s.typed.scope && s.typed.kind != TRAC__IDENTIFIER_KIND__SERIAL)
 		return 0;
-	int rc = event_set_collect(&b->queue->events, e->device[0]->value, EVENT_SET_ALL, &h, f);
+	event_set_collect(&b->queue->events, e->device[0]->value, EVENT_SET_ALL, &h);
+	int rc = 0;
 	for (unsigned i = 0; i < h.count && !s.is_found; i++)
 		event_idents(h.input[i].event, seek_same, &s);
-	if (rc == 0 && h.count && !s.is_found && history_compute(&h) == 0) {
+	if (h.count && !s.is_found) {
+		history_compute(&h);
 		lives_prefer(&h.lives, b->member);
 		const struct life *l = find_only(&h.lives, e->device[0]->value);
 		if (l && (!*s.typed.scope || has_maker(l, s.typed.scope))

@@ -44,13 +44,15 @@ static bool is_identified_otherwise(const struct life *l, const struct ident *nu
 }
 
 /* Returns 1 if the device has a serial number or an IMEI, 0 if not, or -1. */
-static int has_public_identifier(struct batch *b, const Trac__Identifier *number, struct fault *f)
+static int has_public_identifier(struct batch *b, const Trac__Identifier *number)
 {
 	struct history h;
 	struct ident id;
 	ident_normalise(number, &id);
-	int rc = event_set_collect(&b->queue->events, number->value, EVENT_SET_ALL, &h, f);
-	if (rc == 0 && h.count && history_compute(&h) == 0) {
+	event_set_collect(&b->queue->events, number->value, EVENT_SET_ALL, &h);
+	int rc = 0;
+	if (h.count) {
+		history_compute(&h);
 		for (unsigned i = 0; rc == 0 && i < h.lives.count; i++)
 			rc = is_identified_otherwise(&h.lives.life[i], &id);
 	}
@@ -84,7 +86,7 @@ int share_inventory_number(struct batch *b, struct queued_event *one, struct fau
 	struct serial_readings readings;
 	if (!number || e->n_device >= EVENT_IDENTIFIERS_MAX)
 		return 0;
-	const int has_other = has_public_identifier(b, number, f);
+	const int has_other = has_public_identifier(b, number);
 	serial_readings(number->value, &readings);
 	if (has_other != 0 || readings.count == 0)
 		return has_other < 0 ? -1 : 0;

@@ -140,8 +140,7 @@ static bool suggest(struct batch *b, unsigned position, char *number)
 	struct history h = { 0 };
 	struct fault ignored; /* The warning then has no suggestion. */
 	if (event_set_look_up(&b->queue->events, &b->client, &number, 1, false, &ignored) == 0)
-		event_set_fold(&b->queue->events, number, b->queue->first_unsent + position, &h,
-			       &ignored);
+		event_set_fold(&b->queue->events, number, b->queue->first_unsent + position, &h);
 	for (const struct life *l = h.lives.life; l && l < h.lives.life + h.lives.count; l++) {
 		if (life_is_meant(l, number) && life_arrival(l, b->member)
 		    && (!is_report || life_is_here(l)))

@@ -420,8 +420,6 @@ int request_retract(const char *home, const struct request *r, struct fault *f)
 				 { "target", target },
 				 { "reason", "did_not_occur" } };
 	uint8_t id[EVENT_ID_SIZE];
-	if (!recording)
-		return fault_set(f, FAULT_IO, "no memory");
 	hex_write(target, r->first.event, EVENT_ID_SIZE);
 	random_event_id(clock_now_ms(), id);
 	int rc = batch_open(recording, home, f);

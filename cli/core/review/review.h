@@ -51,10 +51,9 @@ void waiting_close(struct waiting *r);
 /* Both return NULL if the item is not in the list. */
 struct waiting_item *waiting_find(struct waiting *r, const struct hash *hash, unsigned line);
 struct waiting_item *waiting_number(struct waiting *r, unsigned number);
-/* Adds a copy of an item. If the file and line are already listed and open, updates their path
- * and reason. NULL: no memory. */
-struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like,
-				 struct fault *f);
+/* Adds a copy of an item. If the file and line are already listed and open, updates their path and
+ * reason. */
+struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like);
 /* Adds an action of a program, under the name of its source. It gets the present time unless it has
  * a date. `id` is that of its event. Returns NULL after a failure. */
 struct waiting_item *waiting_add_action(struct waiting *r, const char *source,
@@ -71,7 +70,7 @@ void waiting_done(struct waiting *r, const struct hash *hash, unsigned line);
 void waiting_became(struct waiting_item *i, const char *event);
 /* Marks the item as dismissed, and drops its text. Only its hash stays, so that the same file is
  * not listed again. */
-int waiting_dismiss(struct waiting_item *i, const char *reason, struct fault *f);
+void waiting_dismiss(struct waiting_item *i, const char *reason);
 /* Whether all items of the file were dismissed, so that its copy in tracd is not needed. */
 bool waiting_is_whole(const struct waiting *r, const struct waiting_item *i);
 /* True if no earlier item of the same file waits. */

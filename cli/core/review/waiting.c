@@ -55,11 +55,9 @@ static void item_clear(struct waiting_item *i)
 	*i = (struct waiting_item){ 0 };
 }
 
-static int set_text(char **to, const char *from, struct fault *f)
+static void set_text(char **to, const char *from)
 {
 	char *copy = strdup(from ? from : "");
-	if (!copy)
-		return fault_set(f, FAULT_IO, "no memory");
 	/* file names may be any bytes, and messages may be cut inside a character */
 	if (!text_is_clean(copy, strlen(copy))) {
 		for (char *at = copy; *at; at++) {
@@ -69,22 +67,17 @@ static int set_text(char **to, const char *from, struct fault *f)
 	}
 	free(*to);
 	*to = copy;
-	return 0;
 }
 
-static int set_parts(char **to, const char *from, struct fault *f)
+static void set_parts(char **to, const char *from)
 {
 	free(*to);
 	*to = from ? strdup(from) : NULL;
-	return from && !*to ? fault_set(f, FAULT_IO, "no memory") : 0;
 }
 
-static struct waiting_item *item_new(struct waiting *r, struct fault *f)
+static struct waiting_item *item_new(struct waiting *r)
 {
-	if (!ARRAY_MORE(r->item, r->count, r->room)) {
-		fault_set(f, FAULT_IO, "no memory");
-		return NULL;
-	}
+	ARRAY_MORE(r->item, r->count, r->room);
 	struct waiting_item *i = &r->item[r->count++];
 	*i = (struct waiting_item){ 0 };
 	return i;
@@ -92,13 +85,12 @@ static struct waiting_item *item_new(struct waiting *r, struct fault *f)
 
 static int item_read(void *ctx, const struct review_row *row, struct fault *f)
 {
+	(void)f;
 	struct waiting *r = ctx;
 	const char *const text[TEXTS] = { row->file, row->format, row->what, row->why,
 					  row->what_parts, row->why_parts, row->likely, row->reason,
 					  row->event };
-	struct waiting_item *i = item_new(r, f);
-	if (!i)
-		return -1;
+	struct waiting_item *i = item_new(r);
 	i->state = ITEM_DISMISSED;
 	while (i->state > ITEM_WAITS && strcmp(row->state, state_name[i->state]))
 		i->state--;
@@ -107,17 +99,16 @@ static int item_read(void *ctx, const struct review_row *row, struct fault *f)
 	i->kept = row->kept;
 	i->line = (unsigned)row->line;
 	i->at_ms = row->ms;
-	for (size_t k = 0; k < TEXTS; k++) {
-		if (set_parts(text_at(i, k), text[k], f) < 0)
-			return -1;
-	}
-	return set_parts(&i->row, row->row_json, f);
+	for (size_t k = 0; k < TEXTS; k++)
+		set_parts(text_at(i, k), text[k]);
+	set_parts(&i->row, row->row_json);
+	return 0;
 }
 
 /* Has the item wait again of which that event was made. */
 static void reopen(struct waiting *r, const char *reference)
 {
-	struct fault why, ignored;
+	struct fault why;
 	for (unsigned i = 0; i < r->count; i++) {
 		struct waiting_item *item = &r->item[i];
 		if (item->state != ITEM_ACCEPTED || !item->event || strcmp(item->event, reference))
@@ -126,9 +117,8 @@ static void reopen(struct waiting *r, const char *reference)
 		/* taken back once more, it says so already */
 		if (strncmp(why.text, BACK, sizeof BACK - 1))
 			fault_prefix(&why, BACK);
-		if (set_text(&item->why, why.text, &ignored) < 0
-		    || set_parts(&item->why_parts, why.parts, &ignored) < 0)
-			continue;
+		set_text(&item->why, why.text);
+		set_parts(&item->why_parts, why.parts);
 		item->state = ITEM_WAITS;
 		item->changed = true;
 	}
@@ -280,30 +270,27 @@ struct waiting_item *waiting_number(struct waiting *r, unsigned number)
 	return NULL;
 }
 
-struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like,
-				 struct fault *f)
+struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like)
 {
 	struct waiting_item *i = waiting_find(r, &like->hash, like->line);
 	if (i && (i->state != ITEM_WAITS || waiting_is_back(i)))
 		return i;
 	if (!i) {
-		i = item_new(r, f);
-		if (!i)
-			return NULL;
+		i = item_new(r);
 		i->number = ++r->last;
 		i->hash = like->hash;
 		i->kept = like->kept;
 		i->line = like->line;
 		i->at_ms = like->at_ms;
 	}
-	if (like->row && !i->row && !(i->row = strdup(like->row))) {
-		fault_set(f, FAULT_IO, "no memory");
-		return NULL;
-	}
+	if (like->row && !i->row)
+		i->row = strdup(like->row);
 	for (size_t k = 0; k < TEXTS_ADDED; k++) {
 		const char *text = *text_at(like, k);
-		if ((k < TEXTS_NEEDED ? set_text : set_parts)(text_at(i, k), text, f) < 0)
-			return NULL;
+		if (k < TEXTS_NEEDED)
+			set_text(text_at(i, k), text);
+		else
+			set_parts(text_at(i, k), text);
 	}
 	i->changed = true;
 	return i;
@@ -331,7 +318,7 @@ struct waiting_item *waiting_add_action(struct waiting *r, const char *source,
 		fields_drop(&row, "action");
 		like.row = fields_row(&row);
 	}
-	struct waiting_item *item = like.row ? waiting_add(r, &like, f) : NULL;
+	struct waiting_item *item = like.row ? waiting_add(r, &like) : NULL;
 	free(like.row);
 	fields_clear(&row);
 	return item;
@@ -365,24 +352,22 @@ void waiting_became(struct waiting_item *i, const char *event)
 	i->changed = true;
 }
 
-int waiting_dismiss(struct waiting_item *i, const char *reason, struct fault *f)
+void waiting_dismiss(struct waiting_item *i, const char *reason)
 {
 	char *why = strdup(reason);
 	const char *slash = strrchr(i->file, '/');
-	if (!why || set_text(&i->what, "", f) < 0 || set_text(&i->why, "", f) < 0
-	    || (slash && set_text(&i->file, slash + 1, f) < 0)) {
-		free(why);
-		return fault_set(f, FAULT_IO, "no memory");
-	}
+	set_text(&i->what, "");
+	set_text(&i->why, "");
+	if (slash)
+		set_text(&i->file, slash + 1);
 	free(i->row);
 	free(i->reason);
-	set_parts(&i->what_parts, NULL, f);
-	set_parts(&i->why_parts, NULL, f);
+	set_parts(&i->what_parts, NULL);
+	set_parts(&i->why_parts, NULL);
 	i->row = NULL;
 	i->reason = why;
 	i->state = ITEM_DISMISSED;
 	i->changed = true;
-	return 0;
 }
 
 bool waiting_is_whole(const struct waiting *r, const struct waiting_item *i)

@@ -221,15 +221,8 @@ static void say_sent(const struct telling *t)
 /* Whether French writes "d'" before the name. */
 static bool is_elided(const char *name)
 {
-	static const char *const vowel[] = {
-		"a", "e", "i", "o", "u", "A", "E", "I", "O", "U", "à", "â", "é", "è", "ê", "ë", "î",
-		"ï", "ô", "œ", "À", "Â", "É", "È", "Ê", "Ë", "Î", "Ï", "Ô", "Œ",
-	};
-	for (unsigned i = 0; i < sizeof vowel / sizeof *vowel; i++) {
-		if (!strncmp(name, vowel[i], strlen(vowel[i])))
-			return true;
-	}
-	return false;
+	return text_begins_with(name, "aeiou") || !strncmp(name, "œ", strlen("œ"))
+	       || !strncmp(name, "Œ", strlen("Œ"));
 }
 
 static void say_arrived(const struct telling *t)

@@ -1,4 +1,4 @@
-/* The JSON of a lookup. Each function returns NULL if memory runs out. */
+/* The JSON of a lookup. */
 #ifndef TRAC_WORDING_VIEW_JSON_H
 #define TRAC_WORDING_VIEW_JSON_H
 

@@ -235,11 +235,10 @@ int admin_serve(const char *operation)
 	progress_tell(print_progress);
 	/* A command may print its result and then fail; the caller gets only one of the two. */
 	r.context.out = open_memstream(&result, &size);
-	int rc = r.context.out && caller && getuid() == 0 ? read_values(&input, value, &f)
-							  : refuse_request(&f);
+	int rc = caller && getuid() == 0 ? read_values(&input, value, &f) : refuse_request(&f);
 	if (rc == 0)
 		rc = run(&r, operation, &f);
-	if (r.context.out && fclose(r.context.out) == 0 && rc == 0)
+	if (fclose(r.context.out) == 0 && rc == 0)
 		fputs(result, stdout);
 	if (rc < 0)
 		json_print(stdout,

@@ -1,4 +1,5 @@
 /* trac api: the HTTP service for programs and benches. */
+#include <errno.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -114,7 +115,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	service.allows_plain_upload = s.api.plain_upload;
 	service.limits = limits_create(s.api.rate);
 	const int fd = service.limits ? api_address_listen(&address, f)
-				      : fault_set(f, FAULT_IO, "out of memory");
+				      : fault_set(f, FAULT_IO, "%s: %s", "mmap", strerror(errno));
 	int rc = -1;
 	if (fd >= 0 && open_tls(&service, &s.api, &address, f) == 0
 	    && announce(c, &address, service.tls, f) == 0) {

@@ -20,7 +20,7 @@
 
 struct limits;
 
-/* rate: requests a minute for each token. NULL: no memory. */
+/* rate: requests a minute for each token. NULL: the shared memory cannot be mapped. */
 struct limits *limits_create(unsigned rate);
 void limits_destroy(struct limits *l);
 

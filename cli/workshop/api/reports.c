@@ -1,4 +1,5 @@
 /* POST and PUT /reports, and the script with which ShredOS sends its logs there. */
+#include "cli/core/output/json.h"
 #include "cli/workshop/api/route.h"
 
 #include <string.h>
@@ -18,7 +19,7 @@ static int reply_to_agent(struct api_call *call, const struct agent_request *req
 				       &reply);
 	const int rc = type ? api_respond(call, 200, type, (struct span){ reply.data, reply.used },
 					  f)
-			    : fault_set(f, FAULT_IO, "out of memory");
+			    : json_refuse(f);
 	buffer_clear(&reply);
 	return rc;
 }

@@ -170,8 +170,7 @@ static int read_member(struct api_call *call, const char *name, json_t *value)
 		       : p->type == API_BOOLEAN ? json_string("")
 		       : p->type == API_TEXT    ? cleaned(value)
 						: json_incref(value);
-	if (json_object_set_new(call->members, name, kept) < 0)
-		return api_reject(call, 500, NULL, "The node is out of memory.");
+	json_object_set_new(call->members, name, kept);
 	return 0;
 }
 
@@ -205,7 +204,7 @@ int api_respond(struct api_call *call, int status, const char *content_type, str
 	call->content_type = content_type;
 	buffer_reset(&call->out);
 	write_bytes(&call->out, bytes.data, bytes.size);
-	return call->out.failed ? fault_set(f, FAULT_IO, "out of memory") : 0;
+	return buffer_check(&call->out, FAULT_WORDS("the answer"), f);
 }
 
 static int append(const char *text, size_t size, void *out)
@@ -220,7 +219,9 @@ int api_respond_json(struct api_call *call, int status, json_t *json, struct fau
 	const int rc = json ? json_dump_callback(json, append, &call->out, JSON_COMPACT) : -1;
 	json_decref(json);
 	write_u8(&call->out, '\n');
-	return rc < 0 || call->out.failed ? fault_set(f, FAULT_IO, "out of memory") : 0;
+	return buffer_check(&call->out, FAULT_WORDS("the answer"), f) < 0 ? -1
+	       : rc < 0                                                   ? json_refuse(f)
+									  : 0;
 }
 
 int api_reject(struct api_call *call, int status, const char *field, const char *format, ...)

@@ -97,7 +97,7 @@ bool api_boolean(const struct api_call *call, const char *name);
 /* Sets the response. content_type must be a constant. */
 int api_respond(struct api_call *call, int status, const char *content_type, struct span bytes,
 		struct fault *f);
-/* The same for JSON, which it takes over. NULL means that there was no memory. */
+/* The same for JSON, which it takes over. Fails if json is NULL. */
 int api_respond_json(struct api_call *call, int status, json_t *json, struct fault *f);
 
 /* Sets an error response (RFC 9457). field names what is wrong, or is NULL. Returns -1. */

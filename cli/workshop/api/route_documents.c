@@ -28,8 +28,6 @@ static int respond_document(struct api_call *call, document_make *make, struct f
 	if (!french && strcmp(language, "en"))
 		return api_reject(call, 400, "language", "language must be fr or en.");
 	const char **device = calloc(json_array_size(list) + 1, sizeof *device);
-	if (!device)
-		return fault_set(f, FAULT_IO, "out of memory");
 	const struct choice_request devices = {
 		.donor = api_member(call, "donor"),
 		.year = api_member(call, "year"),

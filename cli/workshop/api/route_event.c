@@ -32,10 +32,6 @@ const struct life_line *api_find_event(struct api_call *call, struct query *q, s
 	char reference[REFERENCE_MAX] = "";
 	struct batch *b = calloc(1, sizeof *b);
 	*q = (struct query){ 0 };
-	if (!b) {
-		fault_set(f, FAULT_IO, "out of memory");
-		return NULL;
-	}
 	bool has_failed = batch_open(b, call->context->home, f) < 0
 			  || look_up(b, call->identifier, reference, q, f) < 0;
 	/* A redaction between the two requests of look_up() gives the event another reference. */

@@ -52,14 +52,10 @@ static int reject_cursor(struct api_call *call)
 }
 
 /* Call free(p->row) also after a failure. */
-static int page_begin(struct page *p, struct api_call *call, size_t rows, struct fault *f)
+static int page_begin(struct page *p, struct api_call *call, size_t rows)
 {
 	const char *after = api_text(call, "after");
 	*p = (struct page){ .row = calloc(rows + 1, sizeof *p->row) };
-	if (!p->row) {
-		fault_set(f, FAULT_IO, "out of memory");
-		return -1;
-	}
 	if (after && hex_read(p->after, KEY_BYTES, after) < 0)
 		return reject_cursor(call);
 	return 0;
@@ -289,7 +285,7 @@ static int try_alarms(struct api_call *call, int64_t from_ms, unsigned most, str
 	int64_t until_ms;
 	json_t *document = alarms_json_from(call->context, from_ms, most, &until_ms, f);
 	const json_t *all = json_object_get(document, "alarms");
-	int rc = document ? page_begin(&p, call, json_array_size(all), f) : -1;
+	int rc = document ? page_begin(&p, call, json_array_size(all)) : -1;
 	if (rc == 0) {
 		offer_alarms(&p, call, all, until_ms);
 		const bool is_short = until_ms < INT64_MAX && p.count <= api_number(call, "limit");
@@ -306,7 +302,7 @@ static int handle_alarms(struct api_call *call, struct fault *f)
 	struct page start;
 	if (kind && !is_alarm_name(kind))
 		return api_reject(call, 400, "alarm", "alarm must be left, moved or reused.");
-	int rc = page_begin(&start, call, 0, f) == 0 ? 1 : -1;
+	int rc = page_begin(&start, call, 0) == 0 ? 1 : -1;
 	free(start.row);
 	for (unsigned most = api_number(call, "limit") + ALARMS_SPARE; rc > 0; most *= 4)
 		rc = try_alarms(call, cursor_rank(&start), most > ALARMS_PART_MAX ? 0 : most, f);
@@ -400,7 +396,7 @@ static json_t *query_indicators(struct api_call *call, char *ids, struct fault *
 	if (refused)
 		api_reject(call, 400, strcmp(refused, "names") ? refused : "id", "%s", f->text);
 	else if (rc == 0 && !document)
-		fault_set(f, FAULT_IO, "out of memory");
+		json_refuse(f);
 	indicators_clear(&t);
 	return document;
 }
@@ -410,14 +406,12 @@ static int handle_indicators(struct api_call *call, struct fault *f)
 	const char *id = api_text(call, "id");
 	char *ids = id ? strdup(id) : NULL;
 	struct page p;
-	if (id && !ids)
-		return fault_set(f, FAULT_IO, "out of memory");
 	json_t *document = query_indicators(call, ids, f);
 	free(ids);
 	if (!document)
 		return -1;
 	const size_t count = json_array_size(json_object_get(document, "figures"));
-	int rc = page_begin(&p, call, count, f);
+	int rc = page_begin(&p, call, count);
 	for (size_t i = 0; rc == 0 && i < count; i++)
 		page_offer(&p, i, (int64_t)i, "");
 	if (rc == 0)

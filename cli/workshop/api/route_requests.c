@@ -52,8 +52,6 @@ static int handle_post(struct api_call *call, struct fault *f)
 	struct batch *r = calloc(1, sizeof *r);
 	struct fields fields = { 0 };
 	char code[REQUEST_CODE_SIZE] = "";
-	if (!r)
-		return fault_set(f, FAULT_IO, "out of memory");
 	int rc = batch_open(r, call->context->home, f);
 	/* A refusal would tell a token that may read no names who has a request. */
 	r->options.confirmed = WARNING_BIT(WARNING_REPEATED);

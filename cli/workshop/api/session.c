@@ -271,8 +271,6 @@ static bool serve_request(struct api_session *s)
 void session_serve(struct api_service *service, unsigned slot, int fd)
 {
 	struct api_session *s = calloc(1, sizeof *s);
-	if (!s)
-		return;
 	s->service = service;
 	s->slot = slot;
 	connection_open(&s->connection, fd, service->tls);

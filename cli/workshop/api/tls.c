@@ -150,9 +150,10 @@ static int load(SSL_CTX *ctx, const char *certificate, const char *key, struct f
 struct tls *tls_open_files(const char *certificate, const char *key, struct fault *f)
 {
 	struct tls *t = calloc(1, sizeof *t);
-	if (!t || !(t->ctx = SSL_CTX_new(TLS_server_method()))
+	if (!(t->ctx = SSL_CTX_new(TLS_server_method()))
 	    || !SSL_CTX_set_min_proto_version(t->ctx, TLS1_2_VERSION))
-		fault_set(f, FAULT_IO, "out of memory");
+		fault_set(f, FAULT_IO, "%s: %s", "OpenSSL",
+			  ERR_error_string(ERR_get_error(), NULL));
 	else if (load(t->ctx, certificate, key, f) == 0)
 		return t;
 	ERR_clear_error();
@@ -182,11 +183,12 @@ int tls_save_certificate(const struct tls *t, const char *path, struct fault *f)
 {
 	BIO *pem = BIO_new(BIO_s_mem());
 	char *text = NULL;
-	const bool good = pem && PEM_write_bio_X509(pem, SSL_CTX_get0_certificate(t->ctx));
+	const bool good = PEM_write_bio_X509(pem, SSL_CTX_get0_certificate(t->ctx));
 	const long size = good ? BIO_get_mem_data(pem, &text) : 0;
 	const int rc = good ? file_write(path, (struct span){ (uint8_t *)text, (size_t)size }, 0644,
 					 FILE_SHARED, f)
-			    : fault_set(f, FAULT_IO, "out of memory");
+			    : fault_set(f, FAULT_IO, "%s: %s", "OpenSSL",
+					ERR_error_string(ERR_get_error(), NULL));
 	BIO_free(pem);
 	return rc;
 }

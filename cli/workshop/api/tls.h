@@ -31,7 +31,8 @@ const char *tls_fingerprint(const struct tls *t, char out[TLS_FINGERPRINT_SIZE])
 /* Writes the certificate, without its key, to a file that everybody can read. */
 int tls_save_certificate(const struct tls *t, const char *path, struct fault *f);
 
-/* Starts the session of one client. With fd -1, the caller sets the socket. NULL: no memory. */
+/* Starts the session of one client. With fd -1, the caller sets the socket. NULL: OpenSSL has
+ * failed. */
 struct ssl_st *tls_accept(const struct tls *t, int fd);
 /* Like recv() and send() on a non-blocking socket. After -1, *wait has the events of poll() after
  * which to try again, or 0 if the session has failed. */

@@ -116,8 +116,7 @@ static int web_act(struct visit *v, struct fault *f)
 	struct fields answers = { 0 };
 	struct selection a = { 0 };
 	unsigned count = 0;
-	int rc = device && mark ? form_answers(v, &answers, f)
-				: fault_set(f, FAULT_IO, "no memory");
+	int rc = form_answers(v, &answers, f);
 	for (unsigned i = 0; rc == 0 && i < v->args.count; i++) {
 		const struct field *one = &v->args.at[i];
 		char *space = strcmp(one->name, "device") ? NULL : strchr(one->value, ' ');

@@ -664,8 +664,6 @@ int devices_put_on_tray(struct visit *v, char *const *device, unsigned count, st
 		query_run(&k, &q, &ignored);
 	int rc = trays_open_own(&all, v->web->c->home, visit_who(v), true, f);
 	struct tray *mine = rc == 0 ? tray_for(&all, visit_who(v)) : NULL;
-	if (rc == 0 && !mine)
-		rc = fault_set(f, FAULT_IO, "no memory");
 	const enum tray_place place = mine && tray_sleeps(mine, now_ms) ? TRAY_LATE : TRAY_ON;
 	if (mine && tray_load(mine) + count > LOOKUP_LIST_MAX)
 		rc = fault_set(f, FAULT_LIMIT,

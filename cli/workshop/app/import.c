@@ -324,7 +324,7 @@ static int ask_recorded(const struct visit *v, const json_t *done, struct query 
 	char (*name)[REFERENCE_MAX] = calloc(ASKED_MAX, sizeof *name), run[2 * REFERENCE_MAX], *end;
 	char **list = calloc(ASKED_MAX, sizeof *list);
 	unsigned count = 0;
-	for (size_t k = 0; name && list && run_at(done, k, run); k++) {
+	for (size_t k = 0; name && run_at(done, k, run); k++) {
 		const char *slash = strrchr(run, '/');
 		unsigned long long at = strtoull(slash + 1, &end, 10);
 		const unsigned long long last = strtoull(end + 1, NULL, 10);

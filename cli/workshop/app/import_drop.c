@@ -17,6 +17,7 @@
 #include "cli/core/output/files.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/import/import.h"
+#include "proto/base/character.h"
 
 #define PREFIX "drop-"
 #define DAY_S 86400
@@ -102,11 +103,7 @@ int drop_write(const struct drop *d, const char *name, const char *text, struct 
 /* How much of a name is kept: whole letters, in so many bytes. */
 static int name_size(const char *name, size_t size, size_t most)
 {
-	if (size <= most)
-		return (int)size;
-	while (most && ((uint8_t)name[most] & 0xc0) == 0x80)
-		most--;
-	return (int)most;
+	return (int)(size <= most ? size : character_boundary(name, most));
 }
 
 /* Writes the path of a dropped file, which is below the drop whatever its name says. Makes the
@@ -289,7 +286,7 @@ json_t *drop_read_json(const struct drop *d, const char *name)
 int drop_write_json(const struct drop *d, const char *name, const json_t *j, struct fault *f)
 {
 	char *text = json_dumps(j, JSON_COMPACT | JSON_ENCODE_ANY);
-	const int rc = text ? drop_write(d, name, text, f) : fault_set(f, FAULT_IO, "no memory");
+	const int rc = text ? drop_write(d, name, text, f) : json_refuse(f);
 	free(text);
 	return rc;
 }

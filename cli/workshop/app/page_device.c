@@ -95,8 +95,6 @@ static void write_proofs(struct visit *v, const struct view *view)
 	char *text = NULL;
 	size_t size = 0;
 	FILE *detail = open_memstream(&text, &size);
-	if (!detail)
-		return;
 	view_print(view, true, v->page.french, detail, &ignored);
 	fclose(detail);
 	ui_card_begin(v, _("Proofs and rules"),

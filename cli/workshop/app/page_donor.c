@@ -320,12 +320,10 @@ static void write_lots_head(struct visit *v)
 	     dngettext("trac", "Wiped", "Wiped", 2), _("Progress"), _("Remark"));
 }
 
-static int write_lots(struct visit *v, const struct donations *d, struct fault *f)
+static void write_lots(struct visit *v, const struct donations *d)
 {
 	bool *is_done = calloc(d->count + 1, sizeof *is_done);
 	unsigned lots = 0;
-	if (!is_done)
-		return fault_set(f, FAULT_IO, "no memory");
 	write_lots_head(v);
 	for (unsigned i = 0; i < d->count; i++) {
 		struct donor_summary s = { 0 };
@@ -346,7 +344,6 @@ static int write_lots(struct visit *v, const struct donations *d, struct fault *
 	list_table_end(v);
 	ui_card_end(v);
 	free(is_done);
-	return 0;
 }
 
 /* --- locks --- */
@@ -488,7 +485,7 @@ static void write_record(struct visit *v, const struct donor *d, bool is_incompl
 	html(v, "%s\n", is_incomplete ? "</section>" : "</div></details>");
 }
 
-static int show_overview(struct visit *v, const struct donations *d, struct fault *f)
+static void show_overview(struct visit *v, const struct donations *d)
 {
 	const struct donor *donor = &d->donor;
 	struct donor_summary year = d->unlisted;
@@ -509,12 +506,12 @@ static int show_overview(struct visit *v, const struct donations *d, struct faul
 	write_figures(v, d, &year);
 	write_troubles(v, &year);
 	write_locked(v, d);
-	const int rc = d->count ? write_lots(v, d, f) : 0;
+	if (d->count)
+		write_lots(v, d);
 	write_past_certificates(v, donor);
 	const bool is_private = donor->type == TRAC__DONOR_TYPE__INDIVIDUAL;
 	write_record(v, donor, !*donor->name || !(*donor->number || is_private));
 	frame_end(v);
-	return rc;
 }
 
 static bool is_selected(const struct visit *v, const struct donor_row *one)
@@ -532,8 +529,6 @@ static int show_selection(struct visit *v, const struct donations *d, struct fau
 {
 	char **device = calloc(d->count + 1, sizeof *device), title[6 * TEXT_MAX];
 	struct device_table table = { .title = title, .device = device };
-	if (!device)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; i < d->count; i++) {
 		if (is_selected(v, &d->at[i]))
 			device[table.count++] = d->at[i].device;
@@ -592,7 +587,7 @@ int donor_show(struct visit *v, struct fault *f)
 	else if (rc == 0 && (*visit_arg(v, "show") || *visit_arg(v, "lot") || *visit_arg(v, "day")))
 		rc = show_selection(v, &d, f);
 	else if (rc == 0)
-		rc = show_overview(v, &d, f);
+		show_overview(v, &d);
 	donations_clear(&d);
 	return rc;
 }

@@ -273,7 +273,7 @@ static int web_left(struct visit *v, struct fault *f)
 	struct batch *b = calloc(1, sizeof *b);
 	unsigned count = 0;
 	int rc = 0;
-	if (b && v->is_post)
+	if (v->is_post)
 		count = scan_kept_read(KEPT_BY_WEB, v->web->c->home, event, path);
 	if (*path && !*visit_arg(v, "drop")) {
 		home_commune(v->web->c->home, commune);

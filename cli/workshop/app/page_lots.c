@@ -39,8 +39,6 @@ static void write_needs(struct visit *v, const struct lot_report *r)
 static int write_devices(struct visit *v, const struct lot *l, struct fault *f)
 {
 	char **text = calloc(2 * (size_t)l->count + 1, sizeof *text);
-	if (!text)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; i < l->count; i++) {
 		struct lot_row *row = &l->row[(i + l->number[LOT_ARRIVED]) % l->count];
 		text[i] = *row->received.value ? row->received.value : row->announced.value;
@@ -128,7 +126,7 @@ static int write_shipments(struct visit *v, struct fault *f)
 			   TRAC__LOOKUP_SCOPE__LOOKUP_WATCH, f);
 	ui_card_begin(v, _("Sent and never arrived"), "");
 	if (rc == 0)
-		rc = limbo_say(&b, f) < 0 ? -1 : 0;
+		rc = limbo_say(&b) < 0 ? -1 : 0;
 	answer_end(&lines);
 	ui_card_end(v);
 	query_clear(&k);

@@ -68,7 +68,7 @@ static bool mark_silent_months(const struct region *r, struct workshop *w)
 		backlog_add_silence(&b, "", "", w->recorded_ms, w->recorded_ms);
 	for (unsigned i = 0; i < MONTHS; i++) {
 		const struct backlog_scope month = { .from = r->first + i, .to = r->first + i };
-		is_silent = !w->recorded_ms || b.failed || backlog_select(&b, &month).is_silent;
+		is_silent = !w->recorded_ms || backlog_select(&b, &month).is_silent;
 		for (unsigned k = 0; k < NUMBERS; k++)
 			w->month[i][k].is_partial = is_silent;
 	}
@@ -124,8 +124,6 @@ static int region_load(const struct visit *v, json_t *list, struct region *r, st
 	r->first = month_of(r->now_ms) - (MONTHS - 1);
 	r->year = (r->first + LAST) / 12;
 	r->workshop = calloc(json_array_size(list) + 1, sizeof *r->workshop);
-	if (!r->workshop)
-		return fault_set(f, FAULT_IO, "no memory");
 	json_array_foreach(list, i, one) {
 		if (!*v->rest || !strcmp(v->rest, text_in(one, "name")))
 			add_workshop(r, one);
@@ -570,9 +568,8 @@ static int export_csv(struct visit *v, struct fault *f)
 	if (workshops_list(&q, &rows, f) < 0)
 		return -1;
 	FILE *out = open_memstream(&text, &size);
-	int rc = out ? rows_print(&rows, out, f) : -1;
-	if (!out || fclose(out) != 0)
-		rc = fault_set(f, FAULT_IO, "no memory");
+	int rc = rows_print(&rows, out, f);
+	fclose(out);
 	write_bytes(&v->out, text, size);
 	free(text);
 	return rc;

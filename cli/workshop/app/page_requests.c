@@ -415,8 +415,6 @@ static int take_request(struct visit *v, const struct fields *answers, struct bu
 {
 	struct batch *r = calloc(1, sizeof *r);
 	struct request request;
-	if (!r)
-		return fault_set(f, FAULT_IO, "no memory");
 	int rc = batch_open(r, v->web->c->home, f);
 	if (rc == 0 && !sentence && *visit_arg(v, "edit"))
 		rc = edit_request(v, r, answers, f);

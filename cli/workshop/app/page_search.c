@@ -62,8 +62,6 @@ int search_serials(struct visit *v, const char *typed, bool to_tray, struct faul
 	struct device_table table = { .title = _("These serial numbers"), .device = serial };
 	unsigned words = 0;
 	bool is_list = true;
-	if (!copy)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (char *one = strtok_r(copy, SEPARATORS, &rest); one && is_list;
 	     one = strtok_r(NULL, SEPARATORS, &rest)) {
 		is_list = search_is_number(one) && strlen(one) <= TEXT_MAX;
@@ -154,12 +152,13 @@ static int write_remarks(struct visit *v, struct found_remarks *found, struct fa
 					    .device = found->device,
 					    .remark = found->text };
 	for (unsigned i = 0; i < found->count; i++) {
-		char *text;
-		if (!found->is_reservation[i]
-		    || asprintf(&text, _("Reserved for %s"), found->text[i]) < 0)
+		struct buffer text = { .max = SIZE_MAX };
+		if (!found->is_reservation[i])
 			continue;
+		write_format(&text, _("Reserved for %s"), found->text[i]);
+		write_u8(&text, '\0');
 		free(found->text[i]);
-		found->text[i] = text;
+		found->text[i] = (char *)text.data;
 	}
 	if (found->has_more)
 		ui_note(v, UI_PLAIN, "",
@@ -186,8 +185,6 @@ static int write_parties(struct visit *v, const struct results *r, struct fault 
 {
 	const struct party_matches *found = &r->parties;
 	char **text = calloc(2 * (size_t)found->count + 1, sizeof *text);
-	if (!text)
-		return fault_set(f, FAULT_IO, "no memory");
 	struct device_table table = { .title = _("Given or received"),
 				      .device = text + found->count,
 				      .remark = text };

@@ -150,10 +150,8 @@ static void write_exchange(struct visit *v, struct sync_told told)
 	told.alone = false;
 	told.came = 0;
 	FILE *out = open_memstream(&text, &size);
-	if (out) {
-		sync_say(&told, v->who->french, out);
-		fclose(out);
-	}
+	sync_say(&told, v->who->french, out);
+	fclose(out);
 	html(v, "<div class=\"card prose\">\n");
 	frame_lines(v, text);
 	html(v, "</div>\n");

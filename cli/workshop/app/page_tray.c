@@ -188,16 +188,11 @@ static int count_shelf(struct load *l, struct fault *f)
 }
 
 /* Those that go along come first: a form is about the first devices of an act. */
-static int sort_load(struct load *l, struct fault *f)
+static void sort_load(struct load *l)
 {
 	const unsigned count = l->a.count;
 	struct form *device = calloc(count + 1, sizeof *device);
 	struct row *row = calloc(count + 1, sizeof *row);
-	if (!device || !row) {
-		free(device);
-		free(row);
-		return fault_set(f, FAULT_IO, "no memory");
-	}
 	for (unsigned pass = 0, n = 0; pass < 2; pass++) {
 		for (unsigned i = 0; i < count; i++) {
 			if ((l->row[i].how == ADVICE_WARNING) != pass)
@@ -211,7 +206,6 @@ static int sort_load(struct load *l, struct fault *f)
 	free(l->row);
 	l->a.device = device;
 	l->row = row;
-	return 0;
 }
 
 /* Says what happened to all of them, or that nobody knows it yet. */
@@ -254,15 +248,14 @@ static int load_open(struct load *l, struct visit *v, struct fault *f)
 	by.thing = l->kind && l->kind->id == ACTION_DISK_RECEIVED ? "disk" : "guess";
 	l->row = calloc(most + 1, sizeof *l->row);
 	code = calloc(most + 1, sizeof *code);
-	for (unsigned i = most; l->row && code && i-- > 0;) {
+	for (unsigned i = most; i-- > 0;) {
 		if (l->mine->item[i].place > TRAY_SURE)
 			continue;
 		l->row[count].item = &l->mine->item[i];
 		l->last = count ? l->last : l->row->item;
 		code[count++] = l->mine->item[i].code;
 	}
-	int rc = l->row && code ? action_select(&l->a, &by, code, count, f)
-				: fault_set(f, FAULT_IO, "no memory");
+	int rc = action_select(&l->a, &by, code, count, f);
 	free(code);
 	/* If the answers contradict each other, the form shows that. */
 	l->has_donor = rc == 0 && l->kind && l->kind->is_gift
@@ -281,7 +274,9 @@ static int load_open(struct load *l, struct visit *v, struct fault *f)
 	}
 	if (rc == 0 && l->counted.shelf)
 		rc = count_shelf(l, f);
-	return rc == 0 ? sort_load(l, f) : -1;
+	if (rc == 0)
+		sort_load(l);
+	return rc;
 }
 
 /* --- its buttons --- */
@@ -509,8 +504,6 @@ static int find_lacking(struct visit *v, struct load *l, struct fault *f)
 {
 	const unsigned count = l->mine ? l->mine->count : 0;
 	l->lacking = calloc(count + 1, sizeof *l->lacking);
-	if (!l->lacking)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; i < count; i++) {
 		struct tray_item *at = &l->mine->item[i];
 		if (at->place == TRAY_DUE && tray_find(l->mine, at->code, false))

@@ -356,7 +356,7 @@ static int write_logo(const char *base64, const char *path, struct fault *f)
 {
 	const size_t length = strlen(base64);
 	uint8_t *png = malloc(length);
-	const long size = png ? base64_read(png, length, base64, length) : -1;
+	const long size = base64_read(png, length, base64, length);
 	const int rc = size > 0
 		? file_write(path, (struct span){ png, (size_t)size }, 0600, FILE_REPLACE, f)
 		: fault_set(f, FAULT_INPUT, "the logo cannot be read: choose a PNG or JPEG file");

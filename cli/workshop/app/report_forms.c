@@ -204,8 +204,6 @@ static int record_entry(const struct visit *v, struct fault *f)
 	if (!form || hex_read(id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
 	struct batch *r = calloc(1, sizeof *r);
-	if (!r)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	int rc = batch_open(r, v->web->c->home, f);
 	if (rc == 0
 	    && (read_entry(v, form, &event, &summary, f) < 0

@@ -52,14 +52,14 @@ static void write_figure(struct visit *v, const char *title, const char *value, 
 	html(v, "<li>%s <strong>%s</strong> <small>%s</small></li>\n", title, value, line);
 }
 
-static int write_figures(struct visit *v, const struct closed *c, struct fault *f)
+static void write_figures(struct visit *v, const struct closed *c)
 {
 	const int first = c->year * 12;
 	const int last = c->year && first + 11 < c->this_month ? first + 11 : c->this_month;
 	struct board_waits now, before = { 0 };
-	if (board_count_waits(&c->all, first, last, &now, f) < 0
-	    || (c->year && board_count_waits(&c->all, first - 12, last - 12, &before, f) < 0))
-		return -1;
+	board_count_waits(&c->all, first, last, &now);
+	if (c->year)
+		board_count_waits(&c->all, first - 12, last - 12, &before);
 	html(v, "<ul class=\"figures\">\n");
 	write_figure(v, _("Median wait"), now.met ? request_days(now.median_days) : UNKNOWN,
 		     before.met ? ui_text(_("%s in the same months of %d"),
@@ -72,7 +72,6 @@ static int write_figures(struct visit *v, const struct closed *c, struct fault *
 	write_figure(v, _("Without a device"), ui_text("%u", now.unmet),
 		     _("not counted in the wait"));
 	html(v, "</ul>\n");
-	return 0;
 }
 
 static const char *type_of(const struct request *r)
@@ -154,8 +153,7 @@ static int write_page(struct visit *v, const struct closed *c, struct fault *f)
 		return -1;
 	if (c->all.count) {
 		write_filters(v, c);
-		if (write_figures(v, c, f) < 0)
-			return -1;
+		write_figures(v, c);
 		write_table(v, c);
 	} else {
 		ui_empty(v, ICON("person-hearts"), _("No request was found."),

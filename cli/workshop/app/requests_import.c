@@ -22,7 +22,7 @@ static int import_body(const struct visit *v, struct request_import *im, struct 
 	snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
 	const int rc = fd >= 0 && write(fd, v->body.data, v->body.size) == (ssize_t)v->body.size
 			       ? request_import_run(im, path, f)
-			       : fault_set(f, FAULT_IO, "no memory");
+			       : fault_set(f, FAULT_IO, "%s: %s", path, strerror(errno));
 	if (fd >= 0)
 		close(fd);
 	return rc;

@@ -160,17 +160,13 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 }
 
 /* Starts a tray for the next shelf. A tray with unrecorded scans is set aside. */
-static int start_shelf(struct trays *t, struct tray *mine, const char *who, bool is_finished,
-		       struct fault *f)
+static void start_shelf(struct trays *t, struct tray *mine, const char *who, bool is_finished)
 {
 	if (is_finished)
 		tray_empty(mine);
 	tray_set_aside(mine);
 	struct tray *new = tray_for(t, who);
-	if (!new)
-		return fault_set(f, FAULT_IO, "no memory");
 	snprintf(new->act, sizeof new->act, "%s", activity_name(ACTION_STORED));
-	return 0;
 }
 
 /* Sets the tray aside, and starts another with the devices that were scanned while it slept. */
@@ -181,8 +177,6 @@ static int part(struct trays *t, struct tray *mine, const char *who, int64_t now
 	mine->who[0] = '\0';
 	struct tray *new = tray_for(t, who);
 	int rc = 0;
-	if (!new)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; rc == 0 && i < t->at[old].count; i++) {
 		if (t->at[old].item[i].place == TRAY_LATE)
 			rc = tray_put(new, t->at[old].item[i].code, TRAY_ON, now_ms, f);
@@ -222,15 +216,12 @@ static void take_over(struct trays *t, struct tray *mine, const char *who, const
 }
 
 /* Makes a filled tray that of a worker, who has none. */
-static int install(struct trays *t, struct tray *filled, const char *who, struct fault *f)
+static void install(struct trays *t, struct tray *filled, const char *who)
 {
 	struct tray *mine = tray_for(t, who);
-	if (!mine)
-		return fault_set(f, FAULT_IO, "no memory");
 	*mine = *filled;
 	*filled = (struct tray){ .count = 0 };
 	snprintf(mine->who, sizeof mine->who, "%s", who);
-	return 0;
 }
 
 /* filled: what the tray is to have instead; without items: as it is. */
@@ -241,8 +232,6 @@ static int change(struct visit *v, struct trays *t, const char *what, struct tra
 	const int64_t now_ms = clock_now_ms();
 	char misread[TEXT_MAX + 1];
 	struct tray *mine = tray_for(t, who);
-	if (!mine)
-		return fault_set(f, FAULT_IO, "no memory");
 	if (!strcmp(what, "keep") || !strcmp(what, "shelf"))
 		return form_answers(v, &mine->answers, f);
 	const bool is_finished = fields_value(&mine->answers, TRAY_FINISHED);
@@ -256,8 +245,10 @@ static int change(struct visit *v, struct trays *t, const char *what, struct tra
 		fields_drop(&mine->answers, TRAY_SENT);
 	if (!strcmp(what, "sure"))
 		return tray_put(mine, code, TRAY_SURE, now_ms, f);
-	if (!strcmp(what, "stock"))
-		return start_shelf(t, mine, who, is_finished, f);
+	if (!strcmp(what, "stock")) {
+		start_shelf(t, mine, who, is_finished);
+		return 0;
+	}
 	if (!strcmp(what, "apart"))
 		return part(t, mine, who, now_ms, f);
 	if (!strcmp(what, "same") && strrchr(code, '=')) { /* "5CG8I23ABC=5CG8123ABC" */
@@ -282,7 +273,8 @@ static int change(struct visit *v, struct trays *t, const char *what, struct tra
 	if (is_finished)
 		tray_empty(mine);
 	tray_set_aside(mine);
-	return install(t, filled, who, f);
+	install(t, filled, who);
+	return 0;
 }
 
 static int web_tray(struct visit *v, struct fault *f)

@@ -126,8 +126,6 @@ bool glpi_line(const struct view *v, const struct donation *p, const struct dono
 	if (!at || !(out->serials + out->numbers))
 		return false;
 	struct proof_line *cells = malloc(sizeof *cells);
-	if (!cells)
-		return false;
 	out->state = out->is_open ? "" : states->name[fate_of(l, d->cycle)];
 	/* what is open has another mark: the same event may settle it later */
 	snprintf(out->mark, sizeof out->mark, "tracd %s%s",
@@ -200,13 +198,12 @@ static void put_device(const struct glpi_line *l, struct buffer out[GLPI_FILES])
 }
 
 int glpi_files(const struct view *v, const struct donation *p, const struct glpi_states *states,
-	       bool french, struct buffer out[GLPI_FILES], unsigned *left)
+	       bool french, struct buffer out[GLPI_FILES], unsigned *left, struct fault *f)
 {
 	struct glpi_line *line = malloc(sizeof *line);
-	bool failed = !line;
 	*left = p->unlisted;
 	write_format(&out[GLPI_ALL], "%s", titles[GLPI_ALL]);
-	for (unsigned i = 0; line && i < p->count + p->absent; i++) {
+	for (unsigned i = 0; i < p->count + p->absent; i++) {
 		if (glpi_is_earlier(p, i))
 			continue;
 		if (glpi_line(v, p, &p->device[i], states, french, line))
@@ -215,7 +212,9 @@ int glpi_files(const struct view *v, const struct donation *p, const struct glpi
 			++*left;
 	}
 	free(line);
-	for (unsigned i = 0; i < GLPI_FILES; i++)
-		failed |= out[i].failed;
-	return failed ? -1 : 0;
+	for (unsigned i = 0; i < GLPI_FILES; i++) {
+		if (buffer_check(&out[i], FAULT_WORDS("the file"), f) < 0)
+			return -1;
+	}
+	return 0;
 }

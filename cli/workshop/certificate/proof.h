@@ -191,6 +191,6 @@ void choice_label(const struct donor_choice *c, char out[TEXT_MAX + 1]);
 /* Appends each device to its file. The first has titles at least, the others are empty if no
  * device is in them. left: devices that nothing names. */
 int glpi_files(const struct view *v, const struct donation *p, const struct glpi_states *states,
-	       bool french, struct buffer out[GLPI_FILES], unsigned *left);
+	       bool french, struct buffer out[GLPI_FILES], unsigned *left, struct fault *f);
 
 #endif

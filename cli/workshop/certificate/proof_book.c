@@ -89,12 +89,10 @@ static const char *yes_or_no(bool yes)
 }
 
 /* Three cells of a line say in which totals it counts. */
-static int put_lines(struct book *b, const struct donation *p, bool fr)
+static void put_lines(struct book *b, const struct donation *p, bool fr)
 {
 	struct proof_line *line = malloc(sizeof *line);
 	char day[DAY_ROOM];
-	if (!line)
-		return -1;
 	for (unsigned i = 0; i < p->count + p->absent; i++) {
 		const struct donor_device *d = &p->device[i];
 		proof_line(p, d, fr, line);
@@ -107,7 +105,6 @@ static int put_lines(struct book *b, const struct donation *p, bool fr)
 				 yes_or_no(donor_counts(d)), line->imeis });
 	}
 	free(line);
-	return 0;
 }
 
 int proof_book(const struct donation *p, const struct proof_frame *by, struct buffer *out,
@@ -133,8 +130,7 @@ int proof_book(const struct donation *p, const struct proof_frame *by, struct bu
 	};
 	struct book *b = book_create(_("Proof of erasure and reuse"), by->made_ms);
 	if (!b)
-		return fault_set(f, FAULT_IO, "cannot create the workbook: not enough memory, or "
-					      "no free space in /tmp");
+		return fault_words(f, FAULT_IO, book_refusal);
 	book_table(b, _("Totals"), totals);
 	put_head(b, p, by);
 	put_figures(b, p, by);
@@ -145,8 +141,8 @@ int proof_book(const struct donation *p, const struct proof_frame *by, struct bu
 	book_row(b, (const char *const []){ proof_text(&claim), "" });
 	buffer_clear(&claim);
 	book_table(b, _("Device by device"), lines);
-	int rc = put_lines(b, p, by->french) < 0
-		? fault_set(f, FAULT_IO, "not enough memory for a workbook") : book_finish(b, out, f);
+	put_lines(b, p, by->french);
+	int rc = book_finish(b, out, f);
 	book_destroy(b);
 	return rc;
 }

@@ -53,8 +53,6 @@ static int choice_add(struct proof_choice *p, const char *text, struct fault *f)
 		return fault_set(f, FAULT_LIMIT, "the list has more than %d devices. Split it, and "
 						 "make a document for each part", LOOKUP_LIST_MAX);
 	char *copy = strdup(text);
-	if (!copy)
-		return fault_set(f, FAULT_IO, "not enough memory for a list");
 	p->device[p->choice.device_count++] = copy;
 	return 0;
 }
@@ -97,8 +95,6 @@ static int read_titled(struct proof_choice *p, const char *path, struct fault *f
 {
 	static const struct map nothing;
 	struct list *l = malloc(sizeof *l);
-	if (!l)
-		return fault_set(f, FAULT_IO, "not enough memory for a list");
 	int rc = list_open(l, path, NULL, &nothing, f);
 	if (rc == 0)
 		rc = take_rows(p, l, f);
@@ -323,8 +319,7 @@ int proof_collect(const struct query *query, const struct donor_choice *choice,
 	if (!c.issuer && query->view.home)
 		home_member(query->view.home, member);
 	c.workshop = c.issuer ? c.issuer : member;
-	if (donor_collect(&query->view.lives, &query->view.parts, &c, out) < 0)
-		return fault_set(f, FAULT_IO, "not enough memory for the devices of a certificate");
+	donor_collect(&query->view.lives, &query->view.parts, &c, out);
 	snprintf(out->donor, sizeof out->donor, "%s", choice->donor ? choice->donor : "");
 	if (out->clash == CLASH_WORKSHOPS)
 		return fault_set(f, FAULT_USAGE, MESSAGE_LOT_OF_WORKSHOPS, c.lot);
@@ -482,8 +477,8 @@ int choice_check_complete(const struct proof_choice *p, const struct donation *a
 			  struct fault *f)
 {
 	bool *listed = calloc(all->lives->count + 1, sizeof *listed);
-	int rc = listed ? 0 : fault_set(f, FAULT_IO, "not enough memory for a list");
-	for (unsigned i = 0; listed && rc == 0 && i < p->choice.device_count; i++)
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < p->choice.device_count; i++)
 		rc = check_included(p->device[i], all, listed, f);
 	free(listed);
 	return rc;

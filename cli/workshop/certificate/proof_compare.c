@@ -51,10 +51,10 @@ static int compare_text(struct span document, struct span again, struct fault *f
 	buffer_init(&known, PDF_BYTES_MAX);
 	pdf_words(document, &said);
 	pdf_words(again, &known);
-	int rc = said.failed || known.failed
-		? fault_set(f, FAULT_IO, "not enough memory to compare the pages")
-		: compare_words((struct span){ said.data, said.used },
-				(struct span){ known.data, known.used }, f);
+	int rc = buffer_check(said.failed ? &said : &known, FAULT_WORDS("the document"), f) < 0
+			 ? -1
+			 : compare_words((struct span){ said.data, said.used },
+					 (struct span){ known.data, known.used }, f);
 	buffer_clear(&said);
 	buffer_clear(&known);
 	return rc;

@@ -14,12 +14,9 @@ static void set_need(const struct view *v, const struct life_line *line, enum ne
 	*to = need > *to ? need : *to;
 }
 
-/* Returns false for lack of memory. */
-static bool find_needs(const struct view *v, const struct donation *p, enum need *of_entry)
+static void find_needs(const struct view *v, const struct donation *p, enum need *of_entry)
 {
 	bool *is_chosen = calloc(v->lives.count + 1, sizeof *is_chosen);
-	if (!is_chosen)
-		return false;
 	donor_mark_lives(p, is_chosen);
 	for (unsigned i = 0; i < v->lives.count; i++) {
 		const struct life *l = &v->lives.life[i];
@@ -32,7 +29,6 @@ static bool find_needs(const struct view *v, const struct donation *p, enum need
 		set_need(v, line, donor_has_event(p, line) ? NEED_KEPT : NEED_NOT, of_entry);
 	}
 	free(is_chosen);
-	return true;
 }
 
 /* Each entry has its own proof, so the others remain valid. Returns how many were dropped. */
@@ -55,8 +51,8 @@ static unsigned drop_entries(Trac__Bundle *b, const enum need *of_entry)
 bool proof_narrow(struct view *v, const struct donation *p, struct buffer *out)
 {
 	enum need *of_entry = calloc(v->bundle.count + 1, sizeof *of_entry);
-	const bool is_narrower = of_entry && find_needs(v, p, of_entry)
-				 && drop_entries(v->bundle.message, of_entry) > 0;
+	find_needs(v, p, of_entry);
+	const bool is_narrower = drop_entries(v->bundle.message, of_entry) > 0;
 	if (is_narrower)
 		pack(v->bundle.message, out);
 	free(of_entry);

@@ -70,7 +70,7 @@ static int restore_order(struct span body, struct span trailer, struct buffer *o
 	write_bytes(out, body.data, pages);
 	write_bytes(out, trailer.data, trailer.size);
 	write_bytes(out, body.data + pages, body.size - pages);
-	return out->failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
+	return buffer_check(out, FAULT_WORDS("the document"), f);
 }
 
 int proof_note_find(struct span file, struct buffer *document, struct buffer *note,

@@ -105,18 +105,17 @@ static int by_number(const void *left, const void *right)
 	return order ? order : (a->device > b->device) - (a->device < b->device);
 }
 
-/* Returns the lines, which the caller frees; NULL: no memory. */
+/* Returns the lines, which the caller frees. */
 static struct sorted_line *sort_lines(const struct donation *p)
 {
 	struct sorted_line *all = calloc(p->count + p->absent, sizeof *all);
-	for (unsigned i = 0; all && i < p->count + p->absent; i++) {
+	for (unsigned i = 0; i < p->count + p->absent; i++) {
 		const struct donor_device *d = &p->device[i];
 		const char *number[NUMBERS_MAX] = { NULL };
 		proof_numbers(d, &p->lives->life[d->life], number);
 		all[i] = (struct sorted_line){ d, number[0] };
 	}
-	if (all)
-		qsort(all, p->count + p->absent, sizeof *all, by_number);
+	qsort(all, p->count + p->absent, sizeof *all, by_number);
 	return all;
 }
 
@@ -129,8 +128,7 @@ static void start_progress(struct progress *progress, const char *what, const st
 	progress_start(progress, what, by->shows_progress && p->count >= PROGRESS_DEVICES_MIN);
 }
 
-static int put_lines(struct pdf *pdf, const struct donation *p, const struct proof_frame *by,
-		     struct fault *f)
+static void put_lines(struct pdf *pdf, const struct donation *p, const struct proof_frame *by)
 {
 	const bool fr = by->french;
 	struct progress progress;
@@ -140,11 +138,7 @@ static int put_lines(struct pdf *pdf, const struct donation *p, const struct pro
 	};
 	struct proof_line *line = malloc(sizeof *line);
 	const char *cell[PROOF_CELLS];
-	struct sorted_line *sorted = line ? sort_lines(p) : NULL;
-	if (!sorted) {
-		free(line);
-		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
-	}
+	struct sorted_line *sorted = sort_lines(p);
 	pdf_heading(pdf, _("Device by device"));
 	pdf_table(pdf, column);
 	start_progress(&progress, _("Device by device"), p, by);
@@ -165,7 +159,6 @@ static int put_lines(struct pdf *pdf, const struct donation *p, const struct pro
 	pdf_table_end(pdf);
 	free(sorted);
 	free(line);
-	return 0;
 }
 
 static void put_disks(struct pdf *pdf, const struct donation *p, bool fr)
@@ -390,8 +383,6 @@ int proof_page(const struct donation *p, const struct proof_frame *by, struct bu
 	char foot[3 * TEXT_MAX], first_foot[4 * TEXT_MAX];
 	struct pdf *pdf = pdf_create_readable(_("Proof of erasure and reuse"), by->french,
 					      by->unicode);
-	if (!pdf)
-		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	int rc = proof_put_head(pdf, p, by, f);
 	proof_put_figures(pdf, p, by);
 	const unsigned left = trouble_put(pdf, p, by);
@@ -409,7 +400,7 @@ int proof_page(const struct donation *p, const struct proof_frame *by, struct bu
 	if (p->loose_count)
 		put_disks(pdf, p, by->french);
 	if (rc == 0 && (p->count || p->absent))
-		rc = put_lines(pdf, p, by, f);
+		put_lines(pdf, p, by);
 	proof_put_weights(pdf, p, by);
 	put_signatures(pdf, p, by);
 	if (by->annex)

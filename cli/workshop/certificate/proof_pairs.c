@@ -107,8 +107,7 @@ int proof_ask_pairs(struct proof_work *w, struct fault *f)
 			continue;
 		if (!b) {
 			b = calloc(1, sizeof *b);
-			rc = b ? batch_open(b, w->home, f) : fault_set(f, FAULT_IO,
-				"not enough memory");
+			rc = batch_open(b, w->home, f);
 		}
 		if (rc == 0)
 			rc = same_add(b, ident_of_life(d->listed_life, d->listed_serial),

@@ -220,8 +220,8 @@ int proof_shape_read(struct proof_shape *s, struct span document, struct fault *
 	s->document = (size_t)(at - document.data);
 	write_bytes(&s->bytes, at, document.size - s->document);
 	write_u8(&s->bytes, 0);
-	if (s->bytes.failed)
-		return fault_set(f, FAULT_IO, "not enough memory for the options of a certificate");
+	if (buffer_check(&s->bytes, FAULT_WORDS("the document"), f) < 0)
+		return -1;
 	s->frame.choice.device = s->device;
 	char *rest = (char *)s->bytes.data, *line;
 	while ((line = strsep(&rest, "\n")) && *line) {

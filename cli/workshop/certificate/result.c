@@ -206,8 +206,6 @@ int certificate_make(const struct certificate_request *r, struct certificate *ou
 	huge_pages_for_heap();
 	struct proof_work *w = calloc(1, sizeof *w);
 	*out = (struct certificate){ .work = w };
-	if (!w)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	w->request = r;
 	w->home = r->home;
 	w->numbers = json_object();

@@ -89,17 +89,15 @@ static int select_devices(struct verification *k, struct fault *f)
 	return proof_collect(&k->query, &by->choice, &k->proof, f);
 }
 
-static int check_attested(struct verification *k, struct fault *f)
+static void check_attested(struct verification *k)
 {
 	struct proof_frame *by = &k->shape.frame;
 	struct claim claim;
-	int rc = claim_of_certificate(&claim, &k->query.view, &k->proof, &by->choice, f);
+	claim_of_certificate(&claim, &k->query.view, &k->proof, &by->choice);
 	claim.signer = k->author->name;
 	claim.made_ms = by->made_ms;
-	if (rc == 0)
-		rc = completeness_read(&by->attested, &k->query.view.bundle, &claim, f);
+	completeness_read(&by->attested, &k->query.view.bundle, &claim);
 	free(claim.device);
-	return rc;
 }
 
 /* Makes the pages of the document again and compares them. */
@@ -120,8 +118,9 @@ static int check_pages(struct verification *k, struct fault *f)
 	by->proved = &k->query.view.bundle;
 	by->bundle = k->attest.bundle;
 	k->match = MATCH_UNKNOWN;
-	if (shaped < 0 || check_attested(k, f) < 0)
+	if (shaped < 0)
 		return -1;
+	check_attested(k);
 	/* The caller names the missing events, which helps more than a differing word. */
 	if (!shaped || completeness_is_refuted(&by->attested) || !lang_use(by->french)) {
 		lang_use(k->files.french);
@@ -222,10 +221,6 @@ static int open_signed(const struct certificate_files *files, struct verified_ce
 	struct verification *k = calloc(1, sizeof *k);
 	size_t size = strlen(files->pdf);
 	*out = (struct verified_certificate){ .work = k };
-	if (!k) {
-		fault_set(f, FAULT_IO, "not enough memory");
-		return -1;
-	}
 	k->files = *files;
 	k->bundle = files->bundle ? files->bundle : k->beside;
 	buffer_init(&k->document, BUNDLE_WIDE_BYTES_MAX + PDF_BYTES_MAX);

@@ -98,7 +98,7 @@ const struct weight *weights_find(const struct weights *w, int type, uint16_t mo
 int weights_at(const char *home, uint16_t month, struct weight out[WEIGHED_TYPES], struct fault *f)
 {
 	struct weights *all = malloc(sizeof *all);
-	int rc = all ? weights_read(all, home, f) : fault_set(f, FAULT_IO, "not enough memory");
+	int rc = weights_read(all, home, f);
 	for (int i = 0; rc == 0 && i < WEIGHED_TYPES; i++) {
 		const struct weight *one = weights_find(all, i, month);
 		out[i] = one ? *one : (struct weight){ .type = i };

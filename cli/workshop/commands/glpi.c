@@ -325,8 +325,7 @@ static int send_changes(struct work *w, unsigned type, struct fault *f)
 	json_decref(input);
 	json_array_clear(changes);
 	snprintf(path, sizeof path, "%s/", item[type].type);
-	const int rc = body ? ask(w, path, body, &a, f) : fault_set(f, FAULT_IO,
-		"not enough memory");
+	const int rc = body ? ask(w, path, body, &a, f) : json_refuse(f);
 	free(body);
 	if (rc < 0)
 		return -1;
@@ -535,8 +534,7 @@ static unsigned type_of(Trac__DeviceType type)
 
 static int note(json_t *list, const char *name, struct fault *f)
 {
-	return json_array_append_new(list, json_string(name)) == 0
-		? 0 : fault_set(f, FAULT_IO, "not enough memory");
+	return json_array_append_new(list, json_string(name)) == 0 ? 0 : json_refuse(f);
 }
 
 /* Looks among items of its type first, then among all others. */
@@ -647,8 +645,7 @@ static int read_bundle(struct work *w, const struct arguments *a, struct fault *
 	const char *query = w->view.bundle.message->query;
 	choice.lot = given(a, "lot");
 	choice.donor = choice.lot ? NULL : query;
-	if (donor_collect(&w->view.lives, &w->view.parts, &choice, &w->given) < 0)
-		return fault_set(f, FAULT_IO, "not enough memory");
+	donor_collect(&w->view.lives, &w->view.parts, &choice, &w->given);
 	if (w->given.count + w->given.absent)
 		return 0;
 	return fault_set(f, FAULT_ABSENT, "%s contains no device of the donor \"%s\". Use the "
@@ -710,7 +707,8 @@ static int write_all(struct work *w, struct fault *f)
 	if (libcurl_load(f) < 0)
 		return -1;
 	w->curl = libcurl.easy_init();
-	int rc = w->curl ? begin_session(w, f) : fault_set(f, FAULT_IO, "not enough memory");
+	int rc = w->curl ? begin_session(w, f)
+			 : fault_set(f, FAULT_IO, "cannot initialise libcurl");
 	progress_start(&w->progress, _("compared"), !w->c->quiet && !w->c->json);
 	if (rc == 0)
 		rc = take_devices(w, f);
@@ -738,8 +736,6 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 						 "of GLPI, and the file that contains your API "
 						 "token");
 	struct work *w = calloc(1, sizeof *w);
-	if (!w)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	w->c = c;
 	w->ca_file = given(a, "ca-file");
 	w->dry = given(a, "dry-run") != NULL;

@@ -206,8 +206,6 @@ static int run_add(struct context *c, const struct arguments *a, struct fault *f
 	struct batch *r = calloc(1, sizeof *r);
 	struct fields fields = { 0 };
 	char code[REQUEST_CODE_SIZE];
-	if (!r)
-		return fault_set(f, FAULT_IO, "no memory");
 	int rc = batch_open(r, c->home, f);
 	if (rc == 0 && (rc = read_words(a->operand, a->count, &fields, f)) == 0)
 		rc = request_add(r, &fields, NULL, code, f);
@@ -229,8 +227,6 @@ static int run_edit(struct context *c, const struct arguments *a, struct fault *
 	struct batch *r = calloc(1, sizeof *r);
 	struct fields changes = { 0 };
 	struct request known;
-	if (!r)
-		return fault_set(f, FAULT_IO, "no memory");
 	const bool is_done = batch_open(r, c->home, f) == 0
 			     && read_words(a->operand + 1, a->count - 1, &changes, f) == 0
 			     && request_load(c->home, a->operand[0], &known, f) == 0

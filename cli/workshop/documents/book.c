@@ -23,11 +23,11 @@ struct book {
 	bool failed;
 };
 
+const char book_refusal[] = FAULT_WORDS("cannot create the workbook. Check the free space in /tmp");
+
 struct book *book_create(const char *title, int64_t made_ms)
 {
 	struct book *b = calloc(1, sizeof *b);
-	if (!b)
-		return NULL;
 	b->fd = memfd_create("trac-book", MFD_CLOEXEC);
 	snprintf(b->path, sizeof b->path, "/proc/self/fd/%d", b->fd);
 	b->file = b->fd >= 0 ? workbook_new(b->path) : NULL;

@@ -12,8 +12,10 @@
 
 struct book;
 
-/* made_ms is set in the properties of the file. NULL: no memory, or no room for temporary files. */
+/* made_ms is set in the properties of the file. NULL: no room for temporary files. */
 struct book *book_create(const char *title, int64_t made_ms);
+/* The reason for a result of NULL. */
+extern const char book_refusal[];
 void book_destroy(struct book *b);   /* b may be NULL */
 
 /* What a cell is shown as. One that is no date or number stays text. */

@@ -116,12 +116,11 @@ static void memory_keep(void *at)
 	(void)at;
 }
 
-static bool memory_open(void)
+static void memory_open(void)
 {
 	if (!objects)
 		objects = arena_create(1 << 20, SIZE_MAX);
-	open_documents += objects != NULL;
-	return objects != NULL;
+	open_documents++;
 }
 
 static void memory_close(void)
@@ -809,19 +808,11 @@ static struct pdf *create(const char *title, bool french, bool unicode, HPDF_UIN
 {
 	char encoded[TEXT_ROOM];
 	struct pdf *p = calloc(1, sizeof *p);
-	if (!p)
-		return NULL;
 	p->size = SIZE_TEXT;
 	p->alphabet = unicode ? PDF_UNICODE : PDF_LATIN;
 	buffer_init(&p->operators, PDF_BYTES_MAX);
-	const bool has_memory = memory_open();
-	p->doc = has_memory ? HPDF_NewEx(on_error, memory_get, memory_keep, 0, p) : NULL;
-	if (!p->doc) {
-		if (has_memory)
-			memory_close();
-		free(p);
-		return NULL;
-	}
+	memory_open();
+	p->doc = HPDF_NewEx(on_error, memory_get, memory_keep, 0, p);
 	HPDF_SetCompressionMode(p->doc, compression);
 	face_load(p, false);
 	face_load(p, true);
@@ -1138,7 +1129,7 @@ int pdf_take(void *doc, struct buffer *out, struct fault *f)
 	if (d)
 		d->stream = HPDF_CallbackWriter_New(d->mmgr, append_output, out);
 	if (!d || !d->stream || HPDF_SaveToStream(d) != HPDF_OK)
-		return fault_set(f, FAULT_IO, "cannot create the PDF, probably for lack of memory");
+		return fault_set(f, FAULT_IO, "cannot create the PDF");
 	return out->failed ? fault_set(f, FAULT_LIMIT,
 		"the PDF is larger than %zu bytes. Create it for fewer devices", out->max) : 0;
 }

@@ -22,7 +22,7 @@
 
 struct pdf;
 
-/* title is set in the document's properties, french is its language. NULL: no memory. */
+/* title is set in the document's properties, french is its language. NULL: libharu has failed. */
 struct pdf *pdf_create(const char *title, bool french);
 /* The same with text that is not compressed, so that pdf_words() can read it. unicode: letters
  * beyond WinAnsi are written as they are; they are visible only if pdf_has_unicode_font(). */

@@ -8,6 +8,7 @@
 
 #include "cli/core/output/text.h"
 #include "cli/workshop/documents/pdf.h"
+#include "proto/base/character.h"
 
 /* Unicode values of the WinAnsi bytes 0x80 to 0x9f. */
 static const uint16_t winansi[32] = {
@@ -221,14 +222,10 @@ static uint8_t take_byte(struct span s, size_t *at)
 	return digits ? (uint8_t)value : s.data[(*at)++];
 }
 
-/* Appends one of at most 3 bytes, which all letters of the fonts are. */
 static void put_character(uint32_t c, struct buffer *out)
 {
-	if (c >= 0x800)
-		write_u8(out, (uint8_t)(0xe0 | c >> 12));
-	if (c >= 0x80)
-		write_u8(out, (uint8_t)(c >= 0x800 ? 0x80 | (c >> 6 & 0x3f) : 0xc0 | c >> 6));
-	write_u8(out, (uint8_t)(c >= 0x80 ? 0x80 | (c & 0x3f) : c));
+	char bytes[CHARACTER_BYTES_MAX];
+	write_bytes(out, bytes, character_put(bytes, c));
 }
 
 /* Appends the string that begins at *at, behind its parenthesis, as UTF-8. */

@@ -29,11 +29,11 @@ static void shrink_one(const struct picture *from, struct picture *to, unsigned 
 		to->rgb[3 * ((size_t)y * to->width + x) + i] = (uint8_t)(sum[i] / count);
 }
 
-static int shrink(struct picture *p)
+static void shrink(struct picture *p)
 {
 	struct picture to = { PICTURE_WIDTH_MAX, PICTURE_HEIGHT_MAX, NULL };
 	if (p->width <= to.width && p->height <= to.height)
-		return 0;
+		return;
 	/* keep the proportions: the side that is too long by more decides */
 	if ((uint64_t)p->width * to.height > (uint64_t)p->height * to.width)
 		to.height = p->height * to.width / p->width;
@@ -42,15 +42,12 @@ static int shrink(struct picture *p)
 	to.width += !to.width;
 	to.height += !to.height;
 	to.rgb = malloc((size_t)to.width * to.height * 3);
-	if (!to.rgb)
-		return -1;
 	for (unsigned y = 0; y < to.height; y++) {
 		for (unsigned x = 0; x < to.width; x++)
 			shrink_one(p, &to, x, y);
 	}
 	free(p->rgb);
 	*p = to;
-	return 0;
 }
 
 static int decode(png_image *image, struct picture *p, struct fault *f)
@@ -62,12 +59,10 @@ static int decode(png_image *image, struct picture *p, struct fault *f)
 						 image->width, image->height, PICTURE_WIDTH_MAX);
 	image->format = PNG_FORMAT_RGB;
 	*p = (struct picture){ image->width, image->height, malloc(PNG_IMAGE_SIZE(*image)) };
-	if (!p->rgb)
-		return fault_set(f, FAULT_IO, "out of memory while reading the picture");
 	if (!png_image_finish_read(image, &white, p->rgb, 0, NULL))
 		return fault_set(f, FAULT_INPUT, "the picture is damaged: %s", image->message);
-	return shrink(p) < 0 ? fault_set(f, FAULT_IO,
-		"out of memory while reading the picture") : 0;
+	shrink(p);
+	return 0;
 }
 
 int picture_read(struct picture *p, struct span png, struct fault *f)

@@ -19,7 +19,7 @@ struct picture {
 
 /* Reads a PNG of any kind onto white, and makes it smaller if it exceeds the maximum. */
 int picture_read(struct picture *p, struct span png, struct fault *f);
-/* Copies pixels. -1: they are no picture of this size, or there is no memory. */
+/* Copies pixels. -1: they are no picture of this size. */
 int picture_copy(struct picture *p, unsigned width, unsigned height, struct span rgb);
 void picture_clear(struct picture *p);
 

@@ -17,13 +17,11 @@ int qr_make(struct qr *q, const char *text, struct fault *f)
 						 text, strerror(errno));
 	size_t count = (size_t)code->width * (size_t)code->width;
 	q->dark = malloc(count);
-	if (q->dark) {
-		q->size = (unsigned)code->width;
-		for (size_t i = 0; i < count; i++)
-			q->dark[i] = code->data[i] & 1;
-	}
+	q->size = (unsigned)code->width;
+	for (size_t i = 0; i < count; i++)
+		q->dark[i] = code->data[i] & 1;
 	QRcode_free(code);
-	return q->dark ? 0 : fault_set(f, FAULT_IO, "out of memory while creating a QR code");
+	return 0;
 }
 
 void qr_clear(struct qr *q)

@@ -13,8 +13,7 @@
 
 enum embedding { EMBEDDED_PLAIN, EMBEDDED_COMPRESSED };
 
-/* Adds a bundle to a finished PDF. It must already be in that form. Sets pdf->failed if memory is
- * short. */
+/* Adds a bundle to a finished PDF. It must already be in that form. */
 void pdf_embed_bundle(struct buffer *pdf, struct span bundle, enum embedding form);
 /* Returns about how many bytes this adds to the PDF. */
 size_t pdf_embedded_size(size_t bundle_size);
@@ -26,7 +25,6 @@ bool pdf_extract_bundle(struct span document, enum embedding form, struct buffer
 bool pdf_compress_bundle(struct span bundle, struct buffer *out);
 bool pdf_expand_bundle(struct span compressed, struct buffer *out);
 
-/* Sets pdf->failed if memory is short. */
 void pdf_signature_add(struct buffer *pdf, struct span note, struct span members);
 /* Whether a PDF has a signature, valid or not, whose note begins with first_line. That line names
  * the kind of document, and includes its line end. */

@@ -151,10 +151,9 @@ static int take_named(struct asking *a, const struct view *v, const struct donat
 		      struct fault *f)
 {
 	bool *is_named = calloc(v->lives.count + 1, sizeof *is_named);
-	int rc = is_named ? 0 : fault_set(f, FAULT_IO, "not enough memory");
-	if (is_named)
-		donor_mark_lives(of, is_named);
-	for (unsigned i = 0; is_named && i < v->lives.count && rc == 0; i++) {
+	int rc = 0;
+	donor_mark_lives(of, is_named);
+	for (unsigned i = 0; i < v->lives.count && rc == 0; i++) {
 		if (is_named[i])
 			rc = take_life(a, v, &v->lives.life[i], f);
 		progress_update(&a->progress, i, v->lives.count, a->taken);
@@ -259,8 +258,7 @@ int export_each(const struct export_choice *choice, export_take *take, void *ctx
 static int lines_row(void *out, const struct export_row *row, struct fault *f)
 {
 	size_t i;
-	if (json_scratch_begin() < 0)
-		return fault_set(f, FAULT_IO, "not enough memory");
+	json_scratch_begin();
 	json_t *event, *j = row->line ? view_event_json(row->view, row->line)
 		: view_life_json(row->view, (unsigned)(row->life - row->view->lives.life));
 	if (row->line) {
@@ -310,8 +308,6 @@ static int write_table(const struct export_choice *c, const struct export_format
 		       struct fault *f)
 {
 	struct template *t = malloc(sizeof *t);
-	if (!t)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	int rc = template_open(t, c->home, template_of(c, as), as->is_workbook, c->out, f);
 	if (rc == 0 && c->reuse)
 		rc = write_reuse(c, t, f);

@@ -57,13 +57,12 @@ static bool is_exported(const struct period *p, const char *reference)
 	return log && index / 8 < log->size && log->bits[index / 8] >> index % 8 & 1;
 }
 
-static int mark_exported(struct period *p, const char *reference, struct fault *f)
+static void mark_exported(struct period *p, const char *reference)
 {
 	uint64_t index;
 	struct exported_log *log = find_log(p, reference, &index);
 	if (!log) {
-		if (!ARRAY_MORE(p->log, p->log_count, p->log_room))
-			return fault_set(f, FAULT_IO, "not enough memory");
+		ARRAY_MORE(p->log, p->log_count, p->log_room);
 		log = &p->log[p->log_count++];
 		*log = (struct exported_log){ .size = 0 };
 		memcpy(log->name, reference, (size_t)(strrchr(reference, '/') - reference));
@@ -71,14 +70,11 @@ static int mark_exported(struct period *p, const char *reference, struct fault *
 	if (index / 8 >= log->size) {
 		const size_t size = 2 * (index / 8 + 1);
 		uint8_t *bits = realloc(log->bits, size);
-		if (!bits)
-			return fault_set(f, FAULT_IO, "not enough memory");
 		memset(bits + log->size, 0, size - log->size);
 		log->bits = bits;
 		log->size = size;
 	}
 	log->bits[index / 8] |= (uint8_t)(1 << index % 8);
-	return 0;
 }
 
 /* False for events that may appear in the histories of several devices. */
@@ -112,8 +108,7 @@ static int take_once(struct period *p, const struct view *v, const struct life *
 		bundle_reference(view_entry(v, &l->line[i]), text);
 		is_old = is_old || is_exported(p, reference);
 		is_new = is_new || export_counts(v, &l->line[i]);
-		if (mark_exported(p, reference, f) < 0)
-			return -1;
+		mark_exported(p, reference);
 	}
 	return is_new && !is_old ? p->take(p->ctx, v, l, f) : 0;
 }

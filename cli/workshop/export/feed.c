@@ -57,7 +57,7 @@ static int add_events(const char *home, const Trac__Bundle *bundle, json_t *even
 	for (unsigned i = 0; rc == 0 && i < v->count; i++) {
 		if (!is_bookkeeping(v->event[i])
 		    && json_array_append_new(events, feed_event_json(&k.view, &v->input[i])))
-			rc = fault_set(f, FAULT_IO, "not enough memory");
+			rc = json_refuse(f);
 	}
 	query_clear(&k);
 	return rc;
@@ -88,7 +88,7 @@ static json_t *read_page(struct client *c, const char *after, unsigned most, str
 				      json_text(r->restarted[i]));
 	bundle.query = "feed"; /* a cursor may be longer than a query */
 	if (!page) {
-		fault_set(f, FAULT_IO, "not enough memory");
+		json_refuse(f);
 	} else if (bundle.n_log
 		   && add_events(c->home, &bundle, json_object_get(page, "events"), f) < 0) {
 		json_decref(page);

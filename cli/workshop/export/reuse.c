@@ -24,7 +24,6 @@ struct reuse {
 	struct weights weights;
 	struct reuse_row *row;             /* owned; ordered by key */
 	unsigned count, room;
-	bool failed;                       /* no memory */
 };
 
 static struct contribution key_of(const struct contribution *c)
@@ -50,7 +49,7 @@ static int key_compare(const struct contribution *a, const struct contribution *
 	return memcmp(a->department, b->department, sizeof a->department);
 }
 
-/* Finds the row, or puts it into its place. NULL: no memory. */
+/* Finds the row, or puts it into its place. */
 static struct reuse_row *row_of(struct reuse *r, const struct contribution *key)
 {
 	unsigned low = 0, high = r->count;
@@ -62,8 +61,7 @@ static struct reuse_row *row_of(struct reuse *r, const struct contribution *key)
 		low = order < 0 ? middle + 1 : low;
 		high = order < 0 ? high : middle;
 	}
-	if (!ARRAY_MORE(r->row, r->count, r->room))
-		return NULL;
+	ARRAY_MORE(r->row, r->count, r->room);
 	memmove(&r->row[low + 1], &r->row[low], (r->count++ - low) * sizeof *r->row);
 	r->row[low] = (struct reuse_row){
 		.key = *key, .usual = weights_find(&r->weights, key->device_type, key->month),
@@ -89,11 +87,9 @@ static void add(void *ctx, const struct contribution *c)
 	const struct contribution key = key_of(c);
 	const bool counts = c->counter == COUNT_COLLECTED || c->counter == COUNT_REFURBISHED
 			    || c->counter == COUNT_WEEE;
-	struct reuse_row *row = counts && is_asked(r, c) ? row_of(r, &key) : NULL;
-	if (!row) {
-		r->failed = r->failed || (counts && is_asked(r, c));
+	if (!counts || !is_asked(r, c))
 		return;
-	}
+	struct reuse_row *row = row_of(r, &key);
 	if (c->counter == COUNT_COLLECTED) {
 		row->came += c->number;
 	} else if (c->counter == COUNT_WEEE) {
@@ -108,21 +104,18 @@ static void add(void *ctx, const struct contribution *c)
 
 int reuse_device(void *ctx, const struct export_row *row, struct fault *f)
 {
+	(void)f;
 	struct reuse *r = ctx;
 	const struct lives one = { .count = 1, .life = (struct life *)row->life };
 	const struct contribution_sink sink = { .add = add, .ctx = r };
 	r->device = row;
 	lives_contribute(&one, &row->view->parts, &sink);
-	return r->failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
+	return 0;
 }
 
 struct reuse *reuse_begin(const struct export_choice *choice, const char *home, struct fault *f)
 {
 	struct reuse *r = calloc(1, sizeof *r);
-	if (!r) {
-		fault_set(f, FAULT_IO, "not enough memory");
-		return NULL;
-	}
 	r->choice = choice;
 	if (weights_read(&r->weights, home, f) == 0)
 		return r;

@@ -62,8 +62,6 @@ static int take_titles(struct template *t, FILE *in, struct csv *c, struct fault
 		return -1;
 	for (; t->columns < c->cells; t->columns++) {
 		t->column[t->columns].title = strdup(c->cell[t->columns]);
-		if (!t->column[t->columns].title)
-			return fault_set(f, FAULT_IO, "not enough memory");
 	}
 	/* a title may have several lines */
 	const long size = ftell(in);
@@ -100,8 +98,6 @@ static int take_words(struct template *t, struct csv *c, struct fault *f)
 					 quote_text(t->column[i].title).text,
 					 quote_text(words).text);
 		t->column[i].words = strdup(words);
-		if (!t->column[i].words)
-			return fault_set(f, FAULT_IO, "not enough memory");
 	}
 	return got < 0 ? -1 : 0;
 }
@@ -133,8 +129,7 @@ static int begin_book(struct template *t, struct fault *f)
 {
 	t->book = book_create("trac export", clock_now_ms());
 	if (!t->book)
-		return fault_set(f, FAULT_IO, "cannot create the workbook: not enough memory, or "
-					      "no free space in /tmp");
+		return fault_words(f, FAULT_IO, book_refusal);
 	for (unsigned i = 0; i < t->columns; i++) {
 		const size_t width = strlen(t->column[i].title) + 2;
 		t->shown[i] = (struct book_column){

@@ -27,8 +27,8 @@ struct agent_request {
  * FAULT_INPUT: the stream is damaged. The caller clears out->inflated, also after a failure. */
 int agent_parse(struct span body, size_t max, struct agent_request *out, struct fault *f);
 
-/* Appends the reply to any message but AGENT_OTHER, and returns its media type; NULL without
- * memory. speaks_json: the request had the header GLPI-Agent-ID. */
+/* Appends the reply to any message but AGENT_OTHER, and returns its media type; NULL if it does not
+ * fit. speaks_json: the request had the header GLPI-Agent-ID. */
 const char *agent_reply(const struct agent_request *request, bool speaks_json, struct buffer *out);
 
 #endif

@@ -331,7 +331,7 @@ bool cell_is_accepted(const struct column *c, const char *value)
 	if (rule && rule->most && value_number(field, value, &n, &ignored) == 0)
 		return n >= rule->least && n <= rule->most;
 	struct draft *d = draft_create(c->optional_in);
-	const bool is_accepted = !d || draft_set(d, field, value, &ignored) == 0;
+	const bool is_accepted = draft_set(d, field, value, &ignored) == 0;
 	draft_destroy(d);
 	return is_accepted;
 }
@@ -415,7 +415,7 @@ static void see_donor(struct column *c, const char *text)
 	c->names_donor |= !strcmp(c->is.field, "donor") && *donor_read_number(text, room);
 	if (!c->first)
 		c->first = strdup(text);
-	c->differs |= !c->first || !title_equal(text, c->first);
+	c->differs |= !title_equal(text, c->first);
 }
 
 void cell_see(struct column *c, const char *text, unsigned line)

@@ -13,6 +13,7 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/header.h"
 #include "cli/workshop/files/tree.h"
+#include "proto/base/character.h"
 
 /* The words of Blancco and KillDisk. "Erased" stands in fingerprints and on the certificate itself,
  * "Successful" in reports. */
@@ -297,9 +298,7 @@ static void blancco_keep_remark(struct report_wipe *e, const char *text)
 	hash_bytes(text, size, &e->remark_hash);
 	e->is_remark_open = true;
 	if (size > REMARK_SIZE - sizeof "...")
-		size = REMARK_SIZE - sizeof "...";
-	while (size && ((unsigned char)text[size] & 0xc0) == 0x80)
-		size--;
+		size = character_boundary(text, REMARK_SIZE - sizeof "...");
 	snprintf(e->remark, sizeof e->remark, "%.*s%s", (int)size, text, text[size] ? "..." : "");
 }
 
@@ -549,8 +548,6 @@ static int list_begin(struct blancco_list *l, struct span bytes, struct fault *f
 				    .titles = json_array(), .row = json_object() };
 	l->separator = memchr(bytes.data, ';', header.size) ? ';'
 		: memchr(bytes.data, '\t', header.size) ? '\t' : ',';
-	if (!l->in || !l->titles || !l->row)
-		return fault_set(f, FAULT_IO, "no memory");
 	const int got = csv_open(&l->csv, l->in, l->separator, f) < 0 ? -1 : csv_next(&l->csv, f);
 	for (unsigned i = 0; got > 0 && i < l->csv.cells; i++) {
 		char title[FOUND_TEXT];

@@ -280,9 +280,9 @@ bool report_cut(enum report_format format, uint8_t *text, size_t size)
 	const size_t letters = size / 2 - 1;
 	uint8_t *narrow = malloc(letters + 1);
 	text += 2;
-	for (size_t i = 0; narrow && i < letters; i++)
+	for (size_t i = 0; i < letters; i++)
 		narrow[i] = text[2 * i + high] ? '?' : text[2 * i + 1 - high];
-	const bool cut = narrow && cut_bytes(format, narrow, letters);
+	const bool cut = cut_bytes(format, narrow, letters);
 	for (size_t i = 0; cut && i < letters; i++) {
 		if (narrow[i] != 'x')
 			continue;

@@ -28,7 +28,7 @@ void grid_merge(struct grid *g, unsigned column, const char *text, size_t size, 
 		struct merged *m = &g->merged[column + i];
 		free(m->text);
 		m->text = strndup(text, i ? 0 : size);
-		m->last = m->text ? last : 0;
+		m->last = last;
 		if (column + i >= g->merged_end)
 			g->merged_end = column + i + 1;
 	}
@@ -99,8 +99,8 @@ static int write_row(struct grid *g, struct span row, struct fault *f)
 
 static void add_row(struct row_set *s, unsigned row)
 {
-	if (ARRAY_MORE(s->row, s->count, s->room))
-		s->row[s->count++] = row;
+	ARRAY_MORE(s->row, s->count, s->room);
+	s->row[s->count++] = row;
 }
 
 int grid_row(struct grid *g, unsigned times, struct fault *f)
@@ -125,21 +125,4 @@ int grid_row(struct grid *g, unsigned times, struct fault *f)
 	buffer_reset(&g->row);
 	g->columns = g->next = g->filled = g->struck = 0;
 	return rc;
-}
-
-size_t grid_put_character(char *to, unsigned code)
-{
-	if (code < 0x80) {
-		to[0] = code < 0x20 || code == 0x7f ? ' ' : (char)code;
-		return 1;
-	}
-	if (code < 0x800) {
-		to[0] = (char)(0xc0 | code >> 6);
-		to[1] = (char)(0x80 | (code & 0x3f));
-		return 2;
-	}
-	to[0] = (char)(0xe0 | code >> 12);
-	to[1] = (char)(0x80 | (code >> 6 & 0x3f));
-	to[2] = (char)(0x80 | (code & 0x3f));
-	return 3;
 }

@@ -49,8 +49,6 @@ void grid_merge(struct grid *g, unsigned column, const char *text, size_t size, 
 		unsigned columns);
 /* True if a merged cell covers that column of the current row. */
 bool grid_is_covered(const struct grid *g, unsigned column);
-/* Writes a character below U+10000 in UTF-8, and a blank for a control code. Returns its size. */
-size_t grid_put_character(char *to, unsigned code);
 /* Ends the current row, and `times` equal ones. */
 int grid_row(struct grid *g, unsigned times, struct fault *f);
 

@@ -77,8 +77,7 @@ void header_clear(struct header *h)
 
 /* Copies the titles of a row, without blanks around them; where it has none, those of the row
  * above, if it is given. */
-static int take_titles(struct header *h, const struct csv *c, const struct header *above,
-		       struct fault *f)
+static void take_titles(struct header *h, const struct csv *c, const struct header *above)
 {
 	*h = (struct header){ .separator = c->separator, .line = c->row_line,
 			      .first = above ? above->line : c->row_line };
@@ -92,15 +91,12 @@ static int take_titles(struct header *h, const struct csv *c, const struct heade
 		while (size && text[size - 1] == ' ')
 			size--;
 		h->title[h->cells] = strndup(text, size);
-		if (!h->title[h->cells])
-			return fault_set(f, FAULT_IO, "no memory");
 	}
-	return 0;
 }
 
-int header_take(struct header *out, const struct csv *c, struct fault *f)
+void header_take(struct header *out, const struct csv *c)
 {
-	return take_titles(out, c, NULL, f);
+	take_titles(out, c, NULL);
 }
 
 /* A title counts twice when it is the name of a field, so that of two header rows in two
@@ -140,12 +136,14 @@ static int header_look(struct csv *c, char separator, const struct map *map, str
 			break;
 		if (got < 0 && f->code == FAULT_INPUT)
 			continue;
-		rc = got < 0 ? -1 : take_titles(&one, c, NULL, f);
+		rc = got < 0 ? -1 : 0;
+		if (rc == 0)
+			take_titles(&one, c, NULL);
 		if (rc == 0 && above.cells)
-			rc = take_titles(&both, c, &above, f);
+			take_titles(&both, c, &above);
 		header_clear(&above);
 		if (rc == 0)
-			rc = take_titles(&above, c, NULL, f);
+			take_titles(&above, c, NULL);
 		count_titles(&one, map);
 		count_titles(&both, map);
 		take_better(best, &one);

@@ -27,7 +27,7 @@ int header_guess(struct csv *c, char separator, struct header *out, struct fault
 /* Says why there is no header: -1. */
 int header_refuse(struct csv *c, char separator, struct fault *f);
 /* Takes the current row for titles. */
-int header_take(struct header *out, const struct csv *c, struct fault *f);
+void header_take(struct header *out, const struct csv *c);
 void header_clear(struct header *h);
 /* What --map or the tables say of the i-th title. */
 bool header_title(const struct header *h, const struct map *map, unsigned i, struct meaning *out);

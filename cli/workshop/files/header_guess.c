@@ -79,11 +79,10 @@ static bool is_value(const char *cell)
 }
 
 /* Replaces `out` with the current row. If that is a device, the columns get numbers as titles. */
-static int take_first_row(struct csv *c, bool is_device, struct header *out, struct fault *f)
+static void take_first_row(struct csv *c, bool is_device, struct header *out)
 {
 	header_clear(out);
-	if (header_take(out, c, f) < 0)
-		return -1;
+	header_take(out, c);
 	out->is_guessed = true;
 	out->is_missing = is_device;
 	out->line -= is_device;
@@ -92,10 +91,7 @@ static int take_first_row(struct csv *c, bool is_device, struct header *out, str
 		snprintf(title, sizeof title, "Col. %u", i + 1);
 		free(out->title[i]);
 		out->title[i] = strdup(title);
-		if (!out->title[i])
-			return fault_set(f, FAULT_IO, "no memory");
 	}
-	return 0;
 }
 
 static int take_table(struct csv *c, const struct shape *s, struct header *out, struct fault *f)
@@ -109,7 +105,8 @@ static int take_table(struct csv *c, const struct shape *s, struct header *out, 
 		return got;
 	for (unsigned i = 0; i < c->cells; i++)
 		is_device |= is_value(c->cell[i]);
-	return take_first_row(c, is_device, out, f);
+	take_first_row(c, is_device, out);
+	return 0;
 }
 
 /* Only its cells distinguish a single column from a text, so most of them must be identifiers. */
@@ -127,7 +124,10 @@ static int take_column(struct csv *c, const struct shape *s, struct header *out,
 		got = csv_next(c, f);
 		seen += got > 0 && count_filled(c);
 	}
-	return got <= 0 ? got : take_first_row(c, !s->headlines, out, f);
+	if (got <= 0)
+		return got;
+	take_first_row(c, !s->headlines, out);
+	return 0;
 }
 
 int header_guess(struct csv *c, char separator, struct header *out, struct fault *f)

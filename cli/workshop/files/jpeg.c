@@ -58,7 +58,7 @@ int jpeg_strip(struct span jpeg, unsigned side_max, struct buffer *out, struct f
 		const unsigned marker = segment[1];
 		if (marker == IMAGE_END && has_scan) {
 			write_bytes(out, segment, 2);
-			return out->failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+			return buffer_check(out, FAULT_WORDS("the file"), f);
 		}
 		const size_t size = at + 4 <= jpeg.size ? 2 + read_16(segment + 2) : 0;
 		if (size < 4 || size > jpeg.size - at || (marker == SCAN && !has_frame)

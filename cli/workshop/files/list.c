@@ -220,8 +220,6 @@ static int add_column(struct list *l, const struct header *h, unsigned cell, str
 					      h->line);
 	const bool known = header_title(h, l->map, cell, &c->is);
 	c->title = strdup(h->title[cell]);
-	if (!c->title)
-		return fault_set(f, FAULT_IO, "no memory");
 	c->holds = c->is.how == HOW_DISK ? HOLDS_TEXT : cell_holds(c->is.field);
 	c->optional_in = c->is.exact || l->map->subject ? NULL : cell_optional_in(c->is.field);
 	c->in_workbook = l->source.workbook != NULL;
@@ -391,8 +389,6 @@ bool list_read_report(const char *path, const char *sheet, struct buffer *out)
 	struct fault ignored;
 	uint8_t block[4096];
 	size_t size;
-	if (!l)
-		return false;
 	const bool is_report = list_open(l, path, sheet, &nothing, &ignored) < 0 && l->is_report;
 	if (is_report)
 		rewind(l->source.in);

@@ -145,8 +145,10 @@ static int begin_table(struct list *l, struct fault *f)
 	unsigned known = 0;
 	bool names = false;
 	const unsigned words = words_alone(l);
-	int rc = words > 1 ? header_take(&h, &l->csv, f) : 0;
-	for (unsigned i = 0; rc == 0 && i < h.cells; i++) {
+	if (words > 1)
+		header_take(&h, &l->csv);
+	int rc = 0;
+	for (unsigned i = 0; i < h.cells; i++) {
 		if (!*h.title[i] || !header_title(&h, l->map, i, &is))
 			continue;
 		const enum holds holds = cell_holds(is.field);
@@ -154,7 +156,7 @@ static int begin_table(struct list *l, struct fault *f)
 		names |= holds == HOLDS_SERIAL || holds == HOLDS_IDENTIFIER;
 	}
 	const bool begins = names && known > 1 && 2 * known > words;
-	if (rc == 0 && begins)
+	if (begins)
 		rc = list_take_titles(l, &h, f);
 	header_clear(&h);
 	return rc < 0 ? -1 : begins;

@@ -36,9 +36,9 @@ struct package *package_open(FILE *file, struct fault *f)
 	}
 	int why = 0, fd = dup(fileno(file));
 	struct package *p = malloc(sizeof *p);
-	if (fd >= 0 && lseek(fd, 0, SEEK_SET) == 0 && p)
+	if (fd >= 0 && lseek(fd, 0, SEEK_SET) == 0)
 		p->zip = zip_fdopen(fd, 0, &why);
-	if (p && fd >= 0 && p->zip)
+	if (fd >= 0 && p->zip)
 		return p;
 	if (fd >= 0)
 		close(fd);
@@ -200,8 +200,6 @@ int package_read(struct package *p, const char *part, const struct part_reader *
 		rc = fault_set(f, FAULT_INPUT, "cannot read %.100s in the workbook, which is "
 					       "damaged or has a password. Save it again without a "
 					       "password", part);
-	else if (!x.parser)
-		rc = fault_set(f, FAULT_IO, "no memory");
 	else {
 		XML_SetUserData(x.parser, &x);
 		XML_SetElementHandler(x.parser, on_start, on_end);
@@ -211,7 +209,6 @@ int package_read(struct package *p, const char *part, const struct part_reader *
 	}
 	if (in)
 		zip_fclose(in);
-	if (x.parser)
-		XML_ParserFree(x.parser);
+	XML_ParserFree(x.parser);
 	return rc;
 }

@@ -426,7 +426,7 @@ int report_read(enum report_format format, struct span bytes, struct report *out
 	if (*out->device.imei && ident_is_phone_placeholder(out->device.serial, out->device.maker))
 		out->device.serial[0] = '\0';
 	if (rc == 0)
-		rc = storage_settle(out, f);
+		storage_settle(out);
 	if (rc == 0 && !out->has_device && !out->disk_count && out->unnamed.code)
 		rc = fault_take(f, FAULT_INPUT, out->unnamed.text, out->unnamed.parts);
 	/* for callers, a file above a limit is invalid input like any other */
@@ -460,12 +460,10 @@ static struct span part(struct span text, size_t from, size_t to)
 	return (struct span){ text.data + from, to - from };
 }
 
-static int add(struct cut *c, struct span report)
+static void add(struct cut *c, struct span report)
 {
-	if (!ARRAY_MORE(c->report, c->count, c->room))
-		return -1;
+	ARRAY_MORE(c->report, c->count, c->room);
 	c->report[c->count++] = report;
-	return 0;
 }
 
 /* The size of the JSON document at the beginning. */
@@ -517,7 +515,7 @@ static bool begins(struct span past, const char *row)
 }
 
 /* What nobody can read belongs to the report before it, and so does the next disk of a list. */
-static int take(struct cut *c, struct span text)
+static void take(struct cut *c, struct span text)
 {
 	const enum report_format format = report_recognise(text);
 	const bool is_joined = format == REPORT_SMARTCTL || format == REPORT_LSBLK
@@ -525,14 +523,14 @@ static int take(struct cut *c, struct span text)
 	const bool goes_on = format == c->last && is_joined;
 	if (format != REPORT_UNKNOWN && format != REPORT_EMPTY && !goes_on) {
 		c->last = format;
-		return add(c, text);
+		add(c, text);
+		return;
 	}
 	if (c->count)
 		c->report[c->count - 1].size += text.size;
-	return 0;
 }
 
-static int cut_text(struct cut *c)
+static void cut_text(struct cut *c)
 {
 	const struct span all = c->text;
 	struct rows r = { .left = all };
@@ -541,8 +539,7 @@ static int cut_text(struct cut *c)
 		const bool is_list = r.row[0] == '[' && strchr("{ ", r.row[1]);
 		const bool is_json = r.row[0] == '{';
 		if (at > from && (is_json || begins(part(all, from, at), r.row))) {
-			if (take(c, part(all, from, at)) < 0)
-				return -1;
+			take(c, part(all, from, at));
 			from = at;
 		}
 		if (is_json || is_list) {
@@ -554,11 +551,11 @@ static int cut_text(struct cut *c)
 		}
 		at = all.size - r.left.size;
 	}
-	return take(c, part(all, from, all.size));
+	take(c, part(all, from, all.size));
 }
 
 /* Finds each device that cfgutil names, as a member of "Output". */
-static int cut_members(struct cut *c)
+static void cut_members(struct cut *c)
 {
 	const uint8_t *end = c->text.data + c->text.size;
 	const uint8_t *at = memmem(c->text.data, c->text.size, "\"Output\"", 8);
@@ -566,28 +563,24 @@ static int cut_members(struct cut *c)
 	const uint8_t *last = at ? at + json_size((struct span){ at, (size_t)(end - at) }) : NULL;
 	while (at && (at = memchr(at + 1, '{', (size_t)(last - at - 1)))) {
 		const size_t size = json_size((struct span){ at, (size_t)(last - at) });
-		if (add(c, (struct span){ at, size }) < 0)
-			return -1;
+		add(c, (struct span){ at, size });
 		at += size - 1;
 	}
-	return 0;
 }
 
 /* Finds each <report> of Blancco. */
-static int cut_elements(struct cut *c)
+static void cut_elements(struct cut *c)
 {
 	const uint8_t *at = c->text.data, *end = at + c->text.size, *to;
 	while ((at = memmem(at, (size_t)(end - at), "<report>", 8))
 	       && (to = memmem(at, (size_t)(end - at), "</report>", 9))) {
-		if (add(c, (struct span){ at, (size_t)(to + 9 - at) }) < 0)
-			return -1;
+		add(c, (struct span){ at, (size_t)(to + 9 - at) });
 		at = to + 9;
 	}
-	return 0;
 }
 
 /* Finds the rows of a table; a cell in quotes may hold the end of a line. */
-static int cut_rows(struct cut *c)
+static void cut_rows(struct cut *c)
 {
 	size_t from = 0;
 	bool quoted = false, is_filled = false;
@@ -599,12 +592,11 @@ static int cut_rows(struct cut *c)
 			continue;
 		if (!c->titles)
 			c->titles = at + 1;
-		else if (is_filled && add(c, part(c->text, from, at + 1)) < 0)
-			return -1;
+		else if (is_filled)
+			add(c, part(c->text, from, at + 1));
 		is_filled = false;
 		from = at + 1;
 	}
-	return 0;
 }
 
 int report_each(enum report_format format, struct span text, report_tell *tell, void *ctx)
@@ -631,15 +623,20 @@ int report_each_ordered(enum report_format format, struct span text, enum date_o
 	const uint8_t *told = text.data;       /* so far, and the lines before that */
 	char ambiguous[FOUND_TEXT];
 	unsigned lines = 0;
-	int rc = format == REPORT_BLANCCO ? cut_elements(&c)
-		: format == REPORT_BLANCCO_CSV ? cut_rows(&c)
-		: format == REPORT_APPLE && span_has(text, "\"Output\"") ? cut_members(&c)
-		: is_read(format) ? cut_text(&c) : 0;
+	int rc = 0;
+	if (format == REPORT_BLANCCO)
+		cut_elements(&c);
+	else if (format == REPORT_BLANCCO_CSV)
+		cut_rows(&c);
+	else if (format == REPORT_APPLE && span_has(text, "\"Output\""))
+		cut_members(&c);
+	else if (is_read(format))
+		cut_text(&c);
 	const enum date_order order = c.titles ? blancco_date_order(text, answer, ambiguous)
 		: answer;
 	for (; told < text.data + c.above; told++)
 		lines += *told == '\n';
-	if (rc == 0 && c.count == 1 && c.titles)
+	if (c.count == 1 && c.titles)
 		rc = tell_row(&c, part(text, c.titles, text.size), order, lines + 1, tell, ctx);
 	else if (rc == 0 && c.count < 2)
 		rc = tell(ctx, text, 0);

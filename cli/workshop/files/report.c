@@ -26,12 +26,12 @@ void report_clear(struct report *f)
 #define LIST(function, name, type, most) \
 	struct type *function(struct report *f, const struct type *one, struct fault *fault) \
 	{ \
-		if (f->name##_count == (most) \
-		    || !ARRAY_MORE(f->name, f->name##_count, f->name##_room)) { \
+		if (f->name##_count == (most)) { \
 			fault_set(fault, FAULT_INPUT, \
-				"the file exceeds the limit of %u disks, parts or wipes", most); \
+				  "the file exceeds the limit of %u disks, parts or wipes", most); \
 			return NULL; \
 		} \
+		ARRAY_MORE(f->name, f->name##_count, f->name##_room); \
 		f->name[f->name##_count] = *one; \
 		return &f->name[f->name##_count++]; \
 	}

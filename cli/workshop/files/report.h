@@ -177,7 +177,7 @@ bool report_has_rows(enum report_format format);
 /*
  * Calls tell() for each report of a file in UTF-8: what one tool wrote at once, of one machine.
  * line: so many lines stand before it. A file with one report is told as it is. Returns -1 as soon
- * as tell() does, or without memory.
+ * as tell() does.
  */
 typedef int report_tell(void *ctx, struct span report, unsigned line);
 int report_each(enum report_format format, struct span text, report_tell *tell, void *ctx);

@@ -103,7 +103,7 @@ static bool may_be_built_in(const struct report_disk *m)
 	       || (storage_exclusion(m) == EXCLUDED_USB && !m->is_removable && m->capacity_bytes);
 }
 
-int storage_settle(struct report *r, struct fault *f)
+void storage_settle(struct report *r)
 {
 	for (unsigned k = 0; k < r->disk_count; k++) {
 		struct report_disk *m = &r->disk[k];
@@ -113,7 +113,7 @@ int storage_settle(struct report *r, struct fault *f)
 		}
 	}
 	if (r->is_wipe_log || r->wipe_count)
-		return 0;
+		return;
 	const unsigned count = r->disk_count;
 	r->disk_count = 0;
 	for (unsigned k = 0; k < count; k++) {
@@ -123,10 +123,9 @@ int storage_settle(struct report *r, struct fault *f)
 			m.serial[0] = m.wwn[0] = '\0';
 		if (may_be_built_in(&m))
 			r->disk[r->disk_count++] = m;
-		else if (ARRAY_MORE(r->left_out, r->left_out_count, r->left_out_room))
+		else {
+			ARRAY_MORE(r->left_out, r->left_out_count, r->left_out_room);
 			r->left_out[r->left_out_count++] = m;
-		else
-			return fault_set(f, FAULT_IO, "no memory");
+		}
 	}
-	return 0;
 }

@@ -33,6 +33,6 @@ bool storage_is_kernel_name(const char *name);
 int storage_add(struct report *r, const struct report_disk *m, struct fault *f);
 /* Completes what a reader has reported. In a report without wipes, moves the excluded storage to
  * r->left_out, except for USB disks that may be built in, about which the import asks. */
-int storage_settle(struct report *r, struct fault *f);
+void storage_settle(struct report *r);
 
 #endif

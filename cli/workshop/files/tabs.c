@@ -66,8 +66,6 @@ int tabs_find(struct list *l, struct fault *f)
 		if (s->sheet[i].hidden)
 			continue;
 		*t = (struct tab){ .sheet = &s->sheet[i], .titles = calloc(1, sizeof *t->titles) };
-		if (!t->titles)
-			return fault_set(f, FAULT_IO, "no memory");
 		l->tabs++;
 		if (source_sheet(s, i, f) < 0 || list_find_header(l, t->titles, f) < 0)
 			return -1;

@@ -91,8 +91,8 @@ int upload_parse(struct span bytes, struct upload *out, struct fault *f)
 	write_bytes(&out->body, p.text.data, p.text.size);
 	plain_close(&p);
 	const struct span body = { out->body.data, out->body.used };
-	if (out->body.failed)
-		return fault_set(f, FAULT_IO, "no memory");
+	if (buffer_check(&out->body, FAULT_WORDS("the file"), f) < 0)
+		return -1;
 	if (is_pdf) {
 		const size_t tail = body.size < PDF_TAIL ? body.size : PDF_TAIL;
 		out->is_truncated = !memmem(body.data + body.size - tail, tail, "%%EOF", 5);
@@ -100,8 +100,7 @@ int upload_parse(struct span bytes, struct upload *out, struct fault *f)
 		return 0;
 	}
 	if (report_each(out->format, body, parse_part, out) < 0)
-		return is_accepted(out->format) ? fault_set(f, FAULT_IO, "no memory")
-						: reject(out->format, bytes, f);
+		return reject(out->format, bytes, f);
 	report_cut(out->format, out->body.data, out->body.used); /* the text around the parts */
 	return 0;
 }

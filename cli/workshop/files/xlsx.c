@@ -8,6 +8,7 @@
 #include "cli/workshop/files/grid.h"
 #include "cli/workshop/files/workbook.h"
 #include "proto/base/array.h"
+#include "proto/base/character.h"
 #include "proto/event/event.h"
 
 /* --- sheets: their names are in one part, their places in another --- */
@@ -367,7 +368,7 @@ static size_t unescape(char *text, size_t size)
 	for (size_t i = 0; i < size;) {
 		const unsigned code = escaped(text + i, size - i);
 		if (code) {
-			used += grid_put_character(text + used, code);
+			used += character_put(text + used, code < ' ' || code == 0x7f ? ' ' : code);
 			i += 7;
 		} else {
 			text[used++] = text[i++];
@@ -392,8 +393,7 @@ static int shared_start(void *ctx, const char *name, const char **attribute, str
 			return fault_set(f, FAULT_INPUT,
 				"the workbook has more than 8 million different texts. Split the "
 				"list");
-		if (!ARRAY_MORE(s->start, s->count, s->room))
-			return fault_set(f, FAULT_IO, "no memory");
+		ARRAY_MORE(s->start, s->count, s->room);
 		s->start[s->count++] = (struct start){ .at = (uint32_t)s->text.used };
 		s->in_item = true;
 	}
@@ -456,10 +456,11 @@ static void take_merge(struct reading *r, const char *range)
 	const unsigned long first = strtoul(range + strspn(range, letters), NULL, 10);
 	const unsigned long last = strtoul(end + 1 + strspn(end + 1, letters), NULL, 10);
 	const int column = column_of(range), wide = column_of(end + 1) - column + 1;
-	if (column >= 0 && wide > 0 && last >= first && last <= GRID_ROWS_MAX
-	    && ARRAY_MORE(r->merge, r->merges, r->merge_room))
+	if (column >= 0 && wide > 0 && last >= first && last <= GRID_ROWS_MAX) {
+		ARRAY_MORE(r->merge, r->merges, r->merge_room);
 		r->merge[r->merges++] = (struct merge){ (unsigned)first, (unsigned)column,
 							(unsigned)last, (unsigned)wide };
+	}
 }
 
 static int by_place(const void *a, const void *b)
@@ -593,8 +594,6 @@ static int read_cells(struct package *p, struct sheet *sheet, struct reading *r,
 int xlsx_text(struct package *p, struct sheet *sheet, FILE *out, struct fault *f)
 {
 	struct reading *r = calloc(1, sizeof *r);
-	if (!r)
-		return fault_set(f, FAULT_IO, "no memory");
 	buffer_init(&r->cell, CELL_BYTES_MAX + 1);
 	int rc = read_shared(p, &r->shared, f);
 	if (rc == 0)

@@ -51,10 +51,7 @@ static struct import_file *file_new(struct files *l, const char *path, unsigned 
 			  IMPORT_FILES_MAX);
 		return NULL;
 	}
-	if (!ARRAY_MORE(l->at, l->count, l->room)) {
-		fault_set(f, FAULT_IO, "no memory");
-		return NULL;
-	}
+	ARRAY_MORE(l->at, l->count, l->room);
 	struct import_file *file = &l->at[l->count++];
 	*file = (struct import_file){ .path = strdup(path), .folder = folder };
 	return file;
@@ -85,7 +82,8 @@ static int load_report(void *ctx, struct span report, unsigned line)
 	file->mtime_ms = first->mtime_ms;
 	file->given = first->given;
 	file->whole = r->whole;
-	return import_file_part(file, report, line, &r->erasures);
+	import_file_part(file, report, line, &r->erasures);
+	return 0;
 }
 
 /* Adds the reports in r->bytes. */
@@ -152,8 +150,8 @@ static int file_load(struct files *l, struct import_file *file, const struct sta
 			rc = load_table(&r);
 	}
 	buffer_clear(&b);
-	return rc < 0 ? fault_set(f, FAULT_LIMIT, "too many reports, or not enough memory. Import "
-						  "fewer files at once") : 0;
+	return rc < 0 ? fault_set(f, FAULT_LIMIT, "too many reports. Import fewer files at once")
+		      : 0;
 }
 
 static int walk(struct files *l, const char *path, unsigned folder, unsigned depth,
@@ -237,8 +235,6 @@ static int walk(struct files *l, const char *path, unsigned folder, unsigned dep
 	struct import_file *file = file_new(l, path, folder, f);
 	if (!file)
 		return -1;
-	if (!file->path)
-		return fault_set(f, FAULT_IO, "no memory");
 	file->given = !depth;
 	if (rc == 0)
 		return file_load(l, file, &s, f);
@@ -283,8 +279,7 @@ static int add_memory_report(void *ctx, struct span report, unsigned line)
 		return -1;
 	file->mtime_ms = file->imported_ms = m->like.mtime_ms;
 	file->whole = m->like.whole;
-	if (import_file_part(file, report, line, &m->erasures) < 0)
-		return -1;
+	import_file_part(file, report, line, &m->erasures);
 	/* record_all() closes the review item of a whole file once its parts are handled. */
 	if (hash_equal(&file->whole, &file->hash))
 		hash_node(&file->hash, &file->hash, &file->whole);
@@ -299,8 +294,7 @@ int files_add_bytes(struct files *l, const char *path, unsigned folder, struct s
 	};
 	hash_bytes(bytes.data, bytes.size, &m.like.whole);
 	if (report_each(report_recognise(bytes), bytes, add_memory_report, &m) < 0)
-		return fault_set(f, FAULT_LIMIT, "too many reports, or not enough memory. Import "
-						 "fewer files at once");
+		return fault_set(f, FAULT_LIMIT, "too many reports. Import fewer files at once");
 	return 0;
 }
 
@@ -834,13 +828,9 @@ int import_record(struct import *i, struct fault *f)
 	return rc;
 }
 
-struct import *import_create(const struct import_caller *c, struct fault *f)
+struct import *import_create(const struct import_caller *c)
 {
 	struct import *i = calloc(1, sizeof *i);
-	if (!i) {
-		fault_set(f, FAULT_IO, "no memory");
-		return NULL;
-	}
 	i->c = c;
 	i->batch.client.fd = -1;
 	i->review.lock = -1;
@@ -906,7 +896,7 @@ static bool is_single_list(const struct import_request *a)
 		s.st_size = CSV_ROW_MAX;
 	FILE *in = fopen(path, "re");
 	uint8_t *text = malloc((size_t)s.st_size + 1);
-	size_t size = in && text ? fread(text, 1, (size_t)s.st_size, in) : 0;
+	size_t size = in ? fread(text, 1, (size_t)s.st_size, in) : 0;
 	enum report_format format = size ? report_recognise((struct span){ text, size })
 		: REPORT_UNKNOWN;
 	/* JSON and most XML have no columns that could be named in a refusal */
@@ -954,10 +944,8 @@ static int take_request(struct import *i, const struct import_request *q, bool i
 int import_run(const struct import_request *q, json_t **result, struct fault *f)
 {
 	const bool is_list = is_single_list(q);
-	struct import *i = import_create(&q->caller, f);
+	struct import *i = import_create(&q->caller);
 	*result = NULL;
-	if (!i)
-		return -1;
 	int rc = take_request(i, q, is_list, f);
 	if (rc < 0)
 		f->code = FAULT_USAGE;

@@ -6,18 +6,17 @@
 #include "cli/core/attachments/attachments.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
+#include "cli/core/output/json.h"
 #include "cli/workshop/import/machine_import.h"
 
-int import_file_part(struct import_file *one, struct span report, unsigned line, unsigned *erasures)
+void import_file_part(struct import_file *one, struct span report, unsigned line,
+		      unsigned *erasures)
 {
 	one->text = malloc(report.size + 1);
-	if (!one->text)
-		return -1;
 	memcpy(one->text, report.data, report.size);
 	import_file_read(one, report, &one->fault);
 	one->above = report_has_rows(one->format) ? line : *erasures;
 	*erasures += one->found.wipe_count;
-	return 0;
 }
 
 int import_file_bytes(const struct import_file *file, struct buffer *b, struct fault *f)
@@ -42,12 +41,10 @@ int import_file_read(struct import_file *file, struct span bytes, struct fault *
 	hash_bytes(bytes.data, bytes.size, &file->hash);
 	file->size = bytes.size;
 	file->format = report_recognise(bytes);
-	/* what is attached says nothing of people; without memory the import ends when it attaches
-	 * the file */
+	/* what is attached says nothing of people */
 	file->kept = file->hash;
-	if (copy)
-		memcpy(copy, bytes.data, bytes.size);
-	if (copy && report_cut(file->format, copy, bytes.size))
+	memcpy(copy, bytes.data, bytes.size);
+	if (report_cut(file->format, copy, bytes.size))
 		hash_bytes(copy, bytes.size, &file->kept);
 	free(copy);
 	if (file->format == REPORT_CSV || file->format == REPORT_JSON_LINES) {
@@ -114,7 +111,7 @@ int import_set_result(struct import *i, json_t *result, struct fault *f)
 {
 	json_decref(i->result);
 	i->result = result;
-	return result ? 0 : fault_set(f, FAULT_IO, "no memory");
+	return result ? 0 : json_refuse(f);
 }
 
 const char *import_path(const struct import *i)
@@ -266,7 +263,7 @@ int import_wait(struct import *i, struct import_file *file, unsigned line, const
 		&& file->format != REPORT_LIST && file->format != REPORT_OTHER_TEXT;
 	if (is_kept && import_attach(i, file, f) < 0 && i->batch.client.fd < 0)
 		return -1;
-	struct waiting_item *item = waiting_add(&i->review, &like, f);
+	struct waiting_item *item = waiting_add(&i->review, &like);
 	if (!item)
 		return -1;
 	if (item->state == ITEM_WAITS)

@@ -14,9 +14,7 @@
 /* A report without a date of its own has that of its arrival. import_destroy() frees it. */
 static struct import *open_import(const struct import_caller *c, bool write, struct fault *f)
 {
-	struct import *i = import_create(c, f);
-	if (!i)
-		return NULL;
+	struct import *i = import_create(c);
 	i->option.date = "mtime";
 	if (import_connect(i, f) == 0 && waiting_open(&i->review, c->home, write, f) == 0)
 		return i;
@@ -189,8 +187,6 @@ int inbox_load(struct inbox *out, const char *home, struct fault *f)
 		return -1;
 	private_close(db);
 	out->bench = calloc(out->reports.count + 1, sizeof *out->bench);
-	if (!out->bench)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned k = 0; k < out->reports.count; k++) {
 		const struct inbox_report *r = &out->reports.at[k];
 		if (k == 0 || strcmp(r->bench, r[-1].bench) != 0)

@@ -5,6 +5,7 @@
 
 #include "cli/core/logs/logs.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/lines.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/plain.h"
@@ -105,8 +106,7 @@ static int take_exported(struct reading *r, const json_t *exported, unsigned lin
 		tell_line(r, line, &why);
 	for (size_t k = 0; rc == 0 && r->bad == bad && k < json_array_size(events); k++) {
 		char *text = json_dumps(json_array_get(events, k), JSON_COMPACT);
-		rc = text ? take_event(r, text, strlen(text), line, f)
-			: fault_set(f, FAULT_IO, "no memory");
+		rc = text ? take_event(r, text, strlen(text), line, f) : json_refuse(f);
 		free(text);
 	}
 	r->good = good + (r->bad == bad);
@@ -142,7 +142,9 @@ static int read_lines(struct reading *r, struct fault *f)
 		return fault_set(f, FAULT_IO, "cannot be opened");
 	/* PowerShell writes UTF-16 with ">" */
 	FILE *text = plain_decode_file(in, r->i->option.encoding, encoding, f);
-	int rc = text ? lines_open(&l, fileno(text), f) : -1;
+	int rc = text ? 0 : -1;
+	if (text)
+		lines_open(&l, fileno(text));
 	while (rc == 0 && (got = lines_next(&l, &line, &size, f)) != 0)
 		rc = got < 0 ? -1 : take_line(r, line, size, l.number, f);
 	if (text)

@@ -187,15 +187,15 @@ int fields_join(struct fields *l, const struct fields *from, struct fault *f);
 /* "HP EliteBook 840 G3 5CG7TEST0V". */
 void device_words(const struct found_device *d, char out[200]);
 
-/* Reads and recognises the file at path, or all files below a folder. A file that cannot be read
- * is added with a fault. -1: no memory, or too many files. */
+/* Reads and recognises the file at path, or all files below a folder. A file that cannot be read is
+ * added with a fault. -1: too many files. */
 int files_add(struct files *l, const char *path, struct fault *f);
 /* The same for a PDF or a text in UTF-8 that is in memory, and is copied. `path` only names it. */
 int files_add_bytes(struct files *l, const char *path, unsigned folder, struct span bytes,
 		    int64_t mtime_ms, struct fault *f);
 
 /* An import without files or options. The caller opens its batch and its review list. */
-struct import *import_create(const struct import_caller *c, struct fault *f);
+struct import *import_create(const struct import_caller *c);
 void import_destroy(struct import *i);
 /* Adds the events of the batch to the range that the caller has asked for. */
 void import_note_range(const struct import *i);
@@ -203,7 +203,7 @@ void import_note_range(const struct import *i);
 int files_group(struct import *i, struct fault *f);
 /* Records the files, and saves the questions that they raise in the review list. */
 int import_record(struct import *i, struct fault *f);
-/* Takes the result for the caller. Fails if it is NULL, for lack of memory. */
+/* Takes the result for the caller. Fails if it is NULL. */
 int import_set_result(struct import *i, json_t *result, struct fault *f);
 
 /* --- what becomes of a file --- */

@@ -436,7 +436,8 @@ static void machines_compare(struct machines *m)
 	unsigned count = 0, room = 0;
 	for (unsigned i = 0; i < m->count; i++) {
 		const struct report *all = &m->at[i].all;
-		for (unsigned k = 0; k < all->disk_count && ARRAY_MORE(seat, count, room); k++) {
+		for (unsigned k = 0; k < all->disk_count; k++) {
+			ARRAY_MORE(seat, count, room);
 			const struct report_disk *disk = &all->disk[k];
 			seat[count] = (struct seat){ medium_key(disk), &m->at[i], disk };
 			for (unsigned n = 0; seat[count].key && n < count; n++) {
@@ -467,18 +468,15 @@ static void machines_compare(struct machines *m)
 
 /* --- which file is of which machine --- */
 
-static int machine_add_file(struct machine *m, const struct files *l, unsigned at, struct fault *f)
+static void machine_add_file(struct machine *m, const struct files *l, unsigned at)
 {
 	unsigned *more = realloc(m->file, (m->file_count + 1) * sizeof *more);
-	if (!more)
-		return fault_set(f, FAULT_IO, "no memory");
 	m->file = more;
 	/* sort by hash, so that file names and their order have no influence */
 	unsigned to = m->file_count++;
 	for (; to > 0 && memcmp(l->at[more[to - 1]].hash.b, l->at[at].hash.b, HASH_SIZE) > 0; to--)
 		more[to] = more[to - 1];
 	more[to] = at;
-	return 0;
 }
 
 /* Two disks with one serial cannot be told apart, nor can what becomes of them. */
@@ -527,16 +525,14 @@ static int take_machine_file(struct machines *m, struct files *l, unsigned at)
 		one = &m->at[i];
 	}
 	if (!one) {
-		if (!ARRAY_MORE(m->at, m->count, m->room)
-		    || !ARRAY_MORE(m->key, m->count, m->key_room))
-			return fault_set(f, FAULT_IO, "no memory");
+		ARRAY_MORE(m->at, m->count, m->room);
+		ARRAY_MORE(m->key, m->count, m->key_room);
 		one = &m->at[m->count++];
 		*one = (struct machine){ .folder = file->folder };
 	}
 	one->lists_disks |= report_is_inventory(file->format) && file->found.disk_count;
 	check_disks(one, &file->found);
-	if (machine_add_file(one, l, at, f) < 0)
-		return -1;
+	machine_add_file(one, l, at);
 	const int rc = report_join(&one->all, &file->found, f);
 	m->key[one - m->at] = key_of(one->folder, &one->all.device);
 	return rc;
@@ -658,9 +654,10 @@ static int join_disks(struct machine *one, int number, struct files *l, const in
 		if (chosen[k] != number)
 			continue;
 		check_disks(one, &l->at[k].found);
-		if (report_join(&all, &l->at[k].found, &f) < 0
-		    || machine_add_file(one, l, k, &f) < 0)
+		if (report_join(&all, &l->at[k].found, &f) < 0)
 			rc = -1;
+		else
+			machine_add_file(one, l, k);
 	}
 	if (rc == 0 && all.disk_count) {
 		rc = report_join(&all, &before, &f);
@@ -689,11 +686,10 @@ int machines_find(struct files *l, struct machines *out, struct fault *f)
 	*out = (struct machines){ 0 };
 	int *chosen = malloc((l->count + 1) * sizeof *chosen);
 	unsigned *order = malloc((l->count + 1) * sizeof *order);
-	int rc = chosen && order ? 0 : -1;
-	for (unsigned i = 0; rc == 0 && i < l->count; i++)
+	int rc = 0;
+	for (unsigned i = 0; i < l->count; i++)
 		order[i] = i;
-	if (rc == 0)
-		qsort_r(order, l->count, sizeof *order, by_format, l);
+	qsort_r(order, l->count, sizeof *order, by_format, l);
 	for (unsigned i = 0; rc == 0 && i < l->count; i++)
 		rc = take_machine_file(out, l, order[i]);
 	/* a machine is chosen for each file before any is joined, so that the order has no
@@ -709,6 +705,7 @@ int machines_find(struct files *l, struct machines *out, struct fault *f)
 	machines_compare(out);
 	free(chosen);
 	free(order);
-	return rc < 0 ? fault_set(f, FAULT_LIMIT, "the files of one machine list too many disks or "
-						  "parts, or there is not enough memory") : 0;
+	return rc < 0 ? fault_set(f, FAULT_LIMIT,
+				  "the files of one machine list too many disks or parts")
+		      : 0;
 }

@@ -65,8 +65,8 @@ struct files {
 /* Recognises a file from its bytes, which the caller keeps. */
 int import_file_read(struct import_file *file, struct span bytes, struct fault *f);
 /* Reads a report that stands beside others in a file: line and *erasures say what is above it. */
-int import_file_part(struct import_file *one, struct span report, unsigned line,
-		     unsigned *erasures);
+void import_file_part(struct import_file *one, struct span report, unsigned line,
+		      unsigned *erasures);
 /* Reads its bytes again, as they are attached. A file that has changed is refused. */
 int import_file_bytes(const struct import_file *file, struct buffer *b, struct fault *f);
 /* Frees what a single file holds. */
@@ -104,7 +104,7 @@ struct machines {
  * serial. A report about single disks is assigned by the serial of the disk, or
  * because the folder has only one machine and no list of its disks. Device names
  * such as "sda" are not used, because tools disagree on them. Files that match no
- * machine or several stay FILE_UNREAD, with a fault. -1: no memory.
+ * machine or several stay FILE_UNREAD, with a fault.
  */
 int machines_find(struct files *l, struct machines *out, struct fault *f);
 void machines_clear(struct machines *m);

@@ -339,18 +339,20 @@ static int plugged_ask(struct import *i, const struct machine *m, const struct r
 				     "built in", host);
 	if (before && (before->state != ITEM_WAITS || waiting_is_back(before)))
 		return 0;
-	if (before && !is_about_machine(before, host))
-		return waiting_dismiss(before, "not_ours", f);
+	if (before && !is_about_machine(before, host)) {
+		waiting_dismiss(before, "not_ours");
+		return 0;
+	}
 	int rc = identified_fields(&with, &l, f);
 	if (rc == 0)
 		rc = device_fields(d, &l, f);
 	/* without a date that can be read, who accepts it says one */
 	if (rc == 0)
 		date_field(i, &m->all.time, file, &l, &ignored);
-	if (rc == 0 && !(like.row = fields_row(&l)))
-		rc = fault_set(f, FAULT_IO, "no memory");
 	if (rc == 0)
-		rc = waiting_add(&i->review, &like, f) ? 0 : -1;
+		like.row = fields_row(&l);
+	if (rc == 0)
+		rc = waiting_add(&i->review, &like) ? 0 : -1;
 	fields_clear(&l);
 	free(like.row);
 	return rc;

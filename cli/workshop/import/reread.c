@@ -22,8 +22,7 @@ struct reread {
 	struct fault *f;
 	unsigned reports; /* that were examined */
 	unsigned count, room;
-	struct hash *kept; /* owned; all attachments that tracd holds */
-	bool is_full;
+	struct hash *kept;    /* owned; all attachments that tracd holds */
 	struct fault refusal; /* the first; the other reports are read all the same */
 	/* the attachment that is being read */
 	struct hash hash;
@@ -58,17 +57,15 @@ static bool is_same_folder(const char *a, const char *b)
 }
 
 /* Moves an inventory to i->files, where the files of one folder are grouped by machine. */
-static int keep_inventory(struct files *l, struct import_file *file, struct fault *f)
+static void keep_inventory(struct files *l, struct import_file *file)
 {
-	if (!ARRAY_MORE(l->at, l->count, l->room))
-		return fault_set(f, FAULT_IO, "no memory");
+	ARRAY_MORE(l->at, l->count, l->room);
 	unsigned k = 0;
 	while (k < l->count && !is_same_folder(l->at[k].path, file->path))
 		k++;
 	file->folder = k < l->count ? l->at[k].folder : ++l->folders;
 	l->at[l->count++] = *file;
 	*file = (struct import_file){ 0 };
-	return 0;
 }
 
 static int reread_waiting(struct reread *r)
@@ -84,9 +81,10 @@ static int reread_waiting(struct reread *r)
 		if (waiting_file_open(i, item, &file, &gone) == 0 && file.good
 		    && (file.found.disk_count || file.found.has_device)) {
 			r->reports += waiting_is_first(&i->review, item);
-			rc = file.found.is_wipe_log || item->line
-				     ? record(r, &file, &file.found.device)
-				     : keep_inventory(&i->files, &file, r->f);
+			if (file.found.is_wipe_log || item->line)
+				rc = record(r, &file, &file.found.device);
+			else
+				keep_inventory(&i->files, &file);
 		}
 		import_file_clear(&file);
 	}
@@ -164,20 +162,18 @@ static int reread_report(void *ctx, struct span report, unsigned line)
 {
 	struct reread *r = ctx;
 	struct import_file file = { .path = strdup(r->name) };
-	int rc = file.path ? 0 : -1;
-	if (rc == 0 && report.size == r->text.size) {
+	int rc = 0;
+	if (report.size == r->text.size) {
 		import_file_read(&file, r->bytes, &file.fault);
 		file.hash = original_hash(r);
 		file.kept = r->hash;
 		file.attached = true;
-	} else if (rc == 0) {
+	} else {
 		/* Early versions kept all reports of a file together. */
-		rc = import_file_part(&file, report, line, &r->erasures);
+		import_file_part(&file, report, line, &r->erasures);
 		file.whole = original_hash(r);
 	}
-	if (rc < 0)
-		fault_set(r->f, FAULT_IO, "no memory");
-	else if (file.good && file.found.is_wipe_log)
+	if (file.good && file.found.is_wipe_log)
 		rc = reread_cited(r, &file);
 	import_file_clear(&file);
 	return rc;
@@ -204,9 +200,8 @@ static int reread_attachment(struct reread *r, const struct hash *hash)
 static void note_attachment(void *ctx, const Trac__HeldFile *file)
 {
 	struct reread *r = ctx;
-	r->is_full |= !ARRAY_MORE(r->kept, r->count, r->room);
-	if (!r->is_full)
-		memcpy(r->kept[r->count++].b, file->sha256.data, HASH_SIZE);
+	ARRAY_MORE(r->kept, r->count, r->room);
+	memcpy(r->kept[r->count++].b, file->sha256.data, HASH_SIZE);
 }
 
 static int reread_attachments(struct reread *r)
@@ -214,8 +209,6 @@ static int reread_attachments(struct reread *r)
 	const struct import_caller *c = r->i->c;
 	struct progress p;
 	int rc = attach_each(c->home, note_attachment, r, r->f);
-	if (rc == 0 && r->is_full)
-		rc = fault_set(r->f, FAULT_IO, "no memory");
 	progress_start(&p, _("importing"), observer_explains());
 	for (unsigned k = 0; rc == 0 && k < r->count; k++) {
 		hex_write(r->name, r->kept[k].b, HASH_SIZE);
@@ -298,7 +291,7 @@ int reread_run(struct import *i, struct fault *f)
 {
 	struct reread r = { .i = i, .f = f };
 	i->added = json_object();
-	int rc = i->added ? import_connect(i, f) : fault_set(f, FAULT_IO, "no memory");
+	int rc = import_connect(i, f);
 	if (rc == 0
 	    && (waiting_open(&i->review, i->c->home, !i->dry, f) < 0 || reread_attachments(&r) < 0
 		|| reread_waiting(&r) < 0 || print_result(&r) < 0))

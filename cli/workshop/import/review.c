@@ -176,7 +176,8 @@ static int leave_out(const struct import_caller *c, struct waiting *r, struct wa
 	const bool has_copy = !review_is_list(i) && !i->row;
 	struct client client;
 	struct fault ignored;
-	if (waiting_dismiss(i, reason, f) < 0 || waiting_save(r, f) < 0)
+	waiting_dismiss(i, reason);
+	if (waiting_save(r, f) < 0)
 		return -1;
 	/* deletes the copy of the file that tracd keeps; rows of lists have none */
 	if (has_copy && waiting_is_whole(r, i)) {

@@ -146,8 +146,7 @@ static char *next_serial(char **rest, const char *between)
 	return NULL;
 }
 
-static int wait(struct waiting *r, const struct waiting_item *item, const char *serial, bool is_cut,
-		struct fault *f)
+static int wait(struct waiting *r, const struct waiting_item *item, const char *serial, bool is_cut)
 {
 	char key[2 * HASH_SIZE + CELL_TOLD + 2], what[100];
 	struct fault why;
@@ -174,13 +173,13 @@ static int wait(struct waiting *r, const struct waiting_item *item, const char *
 		json_object_set_new(row, "serial", json_pack("[s]", serial));
 	like.row = row ? json_dumps(row, JSON_COMPACT) : NULL;
 	json_decref(row);
-	const int rc = like.row && waiting_add(r, &like, f) ? 0 : -1;
+	const int rc = like.row && waiting_add(r, &like) ? 0 : -1;
 	free(like.row);
 	return rc;
 }
 
 /* Has each other device wait that the refused cell of the item names. */
-static int review_others(struct acceptance *a, struct fault *f)
+static int review_others(struct acceptance *a)
 {
 	struct waiting *r = &a->i->review;
 	const unsigned number = a->item->number;
@@ -199,7 +198,7 @@ static int review_others(struct acceptance *a, struct fault *f)
 	maker = maker ? maker : "";
 	while (rc == 0 && (one = next_serial(&rest, between))) {
 		if (!serial || !value_same(SERIAL, one, maker, serial, maker))
-			rc = wait(r, a->item, one, is_cut && !rest, f);
+			rc = wait(r, a->item, one, is_cut && !rest);
 		a->item = waiting_number(r, number);            /* the list may have moved */
 	}
 	return rc;
@@ -671,7 +670,7 @@ static int accept_one(struct acceptance *a, struct waiting_item *item,
 	const unsigned number = item->number;
 	const bool was_undone = waiting_is_back(item);
 	struct waiting *r = &a->i->review;
-	rc = review_others(a, f);
+	rc = review_others(a);
 	waiting_became(waiting_number(r, number), a->event);
 	if (rc == 0 && a->answers_remark)
 		rc = answer_alike(a, was_undone, f);
@@ -742,8 +741,6 @@ int review_accept(const struct review_request *args, const char *number,
 		  struct day_said *before, struct fault *f)
 {
 	struct import *i = calloc(1, sizeof *i);
-	if (!i)
-		return fault_set(f, FAULT_IO, "no memory");
 	struct acceptance a = { .i = i, .before = before };
 	const struct import_caller *c = i->c = &args->caller;
 	i->batch.client.fd = -1;

@@ -10,7 +10,6 @@
 #include "cli/core/output/files.h"
 #include "cli/workshop/import/evidence.h"
 
-
 /* An earlier version kept all reports of a file together: this finds the one of an item. */
 struct choice {
 	struct import_file *file;
@@ -23,8 +22,9 @@ static int choose_report(void *ctx, struct span report, unsigned line)
 	struct choice *c = ctx;
 	struct import_file one = { .mtime_ms = c->file->mtime_ms };
 	bool is_it = false;
-	if (report.size == c->text.size || import_file_part(&one, report, line, &c->erasures) < 0)
+	if (report.size == c->text.size)
 		return 0;
+	import_file_part(&one, report, line, &c->erasures);
 	for (unsigned k = 0; k < one.found.wipe_count; k++) {
 		one.found.wipe[k].line += one.above;
 		is_it |= one.found.wipe[k].line == c->line;
@@ -48,17 +48,16 @@ int waiting_file_open(struct import *i, const struct waiting_item *item, struct 
 	struct hash h;
 	buffer_init(&b, IMPORT_BYTES_MAX);
 	*file = (struct import_file){ .path = strdup(item->file) };
-	int rc = file->path ? 0 : fault_set(f, FAULT_IO, "no memory");
+	int rc = 0;
 	/* whether the file still stands where it was, unchanged */
-	bool is_there = rc == 0 && stat(item->file, &s) == 0
-		&& file_read(item->file, &b, &unread) == 0;
+	bool is_there = stat(item->file, &s) == 0 && file_read(item->file, &b, &unread) == 0;
 	if (is_there) {
 		hash_bytes(b.data ? b.data : (const uint8_t *)"", b.used, &h);
 		is_there = hash_equal(&h, &item->hash);
 	}
 	if (is_there) {
 		file->mtime_ms = (int64_t)s.st_mtim.tv_sec * 1000;
-	} else if (rc == 0) {
+	} else {
 		buffer_clear(&b);
 		buffer_init(&b, IMPORT_BYTES_MAX);
 		file->attached = true;

@@ -224,8 +224,7 @@ int shared_record(struct import *i, struct fault *f)
 			const struct report_disk *twin = medium_twin(&file->found, k);
 			if (!twin || shared_find(i, twin))
 				continue;
-			if (!ARRAY_MORE(i->shared, i->shared_count, i->shared_room))
-				return fault_set(f, FAULT_IO, "no memory");
+			ARRAY_MORE(i->shared, i->shared_count, i->shared_room);
 			i->shared[i->shared_count++] = (struct shared){ *twin, *one };
 			if (!i->dry && shared_tell(i, file, twin->serial, f) < 0)
 				return -1;

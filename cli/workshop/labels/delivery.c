@@ -144,8 +144,6 @@ static int add_price(struct delivery *d, const struct life *l, char out[NUMBER_T
 static int read_prices(struct delivery *d, struct fault *f)
 {
 	d->price = calloc(d->all.count, sizeof *d->price);
-	if (!d->price)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	for (unsigned k = 0; k < d->all.count; k++) {
 		if (add_price(d, &d->all.lives->life[d->all.device[k].life], d->price[k], f) < 0)
 			return -1;
@@ -170,8 +168,6 @@ static int put_devices(struct delivery *d, struct pdf *pdf, struct fault *f)
 		column[columns] = (struct pdf_column){ _("Price"), 23 };
 	char price[NUMBER_TEXT];
 	struct proof_line *line = malloc(sizeof *line);
-	if (!line)
-		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	int rc = 0;
 	(d->all.count <= LARGE_ROWS_MAX ? pdf_table_large : pdf_table)(pdf, column);
 	for (unsigned k = 0; rc == 0 && k < d->all.count; k++) {
@@ -248,8 +244,6 @@ static int draw(struct delivery *d, struct buffer *out, struct fault *f)
 	char member[MEMBER_NAME_MAX + 1] = "", date[TIME_TEXT], count[NUMBER_TEXT];
 	const char *title = read_loans(d) ? _("Loan note") : _("Delivery note");
 	struct pdf *pdf = pdf_create(title, d->request->french);
-	if (!pdf)
-		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	home_member(d->request->home, member);
 	const struct member *m = registry_by_name(d->query.view.bundle.registry, member);
 	const char *from = m && *m->title ? m->title : member;
@@ -384,8 +378,6 @@ int delivery_make(const struct delivery_request *r, struct delivery_note *out, s
 {
 	struct delivery *d = calloc(1, sizeof *d);
 	struct buffer pdf;
-	if (!d)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	d->request = r;
 	buffer_init(&pdf, PDF_BYTES_MAX);
 	int rc = choose(d, f);

@@ -53,10 +53,10 @@ static struct label *label_add(struct labels *l, struct fault *f)
 	if (l->count == LABELS_MAX)
 		fault_set(f, FAULT_LIMIT, "cannot print more than %d labels at once. Print them in "
 					  "several batches", LABELS_MAX);
-	else if (!ARRAY_MORE(l->at, l->count, l->room))
-		fault_set(f, FAULT_IO, "not enough memory for %u labels", l->count + 1);
-	else
+	else {
+		ARRAY_MORE(l->at, l->count, l->room);
 		return memset(&l->at[l->count++], 0, sizeof *l->at);
+	}
 	return NULL;
 }
 
@@ -198,8 +198,6 @@ static int labels_of_list(struct labels *l, const char *path, struct fault *f)
 	static const struct map nothing;
 	struct fault bad;
 	struct list *list = malloc(sizeof *list);
-	if (!list)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	int got = 1, rc = list_open(list, path, NULL, &nothing, f);
 	if (rc < 0 && list->is_untitled) {
 		rc = take_lines(l, &list->csv, &bad);
@@ -273,8 +271,6 @@ static int labels_tie(const char *home, struct labels *l, struct fault *f)
 	if (!*l->url || i == l->count)
 		return 0;
 	struct batch *b = calloc(1, sizeof *b);
-	if (!b)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	int rc = batch_open(b, home, f);
 	const bool is_optional = rc < 0 && l->is_url_learned;
 	for (unsigned k = i; k < l->count; k++)
@@ -556,8 +552,6 @@ static int labels_draw(const struct labels *l, const struct label_paper *paper, 
 	struct print p = { .paper = paper, .workshop = l->workshop, .doc = HPDF_New(NULL, NULL),
 			   .next = first };
 	int rc = 0;
-	if (!p.doc)
-		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	HPDF_SetCompressionMode(p.doc, HPDF_COMP_ALL);
 	/* readers that shrink a page to the printer's margins would miss the labels */
 	HPDF_SetViewerPreference(p.doc, HPDF_PRINT_SCALING_NONE);
@@ -729,7 +723,7 @@ static int draw_svg(const struct label *l, struct buffer *out, struct fault *f)
 		return -1;
 	qr_svg(&q, SIDE_MM, l->shown, out);
 	qr_clear(&q);
-	return out->failed ? fault_set(f, FAULT_IO, "not enough memory for a label") : 0;
+	return buffer_check(out, FAULT_WORDS("the document"), f);
 }
 
 /* `first` is the position of the first label on its sheet, from 0. */

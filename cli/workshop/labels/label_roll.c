@@ -9,6 +9,7 @@
 
 #include "cli/workshop/documents/pdf.h"
 #include "cli/workshop/documents/qr.h"
+#include "proto/base/character.h"
 
 /* The printers cannot print nearer to the edge. A Dymo misses the first 6 mm of a long label. */
 #define MARGIN_MM 3
@@ -158,9 +159,7 @@ static void draw_line(struct canvas *c, const struct line *l, float size, int x,
 	size_t kept = strlen(l->text);
 	snprintf(text, sizeof text, "%s", l->text);
 	while (!l->is_whole && kept > 0 && size_for_width(l->font, text, width) < least) {
-		do
-			kept--;
-		while (kept > 0 && (l->text[kept] & 0xc0) == 0x80);
+		kept = character_boundary(l->text, kept - 1);
 		snprintf(text, sizeof text, "%.*s...", (int)kept, l->text);
 	}
 	draw_text(c, l->font, text, fminf(size, size_for_width(l->font, text, width)), x, y);
@@ -265,8 +264,6 @@ int label_roll_write(const struct label_roll *roll, const struct label *label, u
 {
 	struct canvas c = { roll, roll->is_zpl ? out : NULL, .pdf = HPDF_New(NULL, NULL) };
 	int rc = 0, without_bars = 0;
-	if (!c.pdf)
-		return fault_set(f, FAULT_IO, "not enough memory for a PDF");
 	HPDF_SetCompressionMode(c.pdf, HPDF_COMP_ALL);
 	HPDF_SetViewerPreference(c.pdf, HPDF_PRINT_SCALING_NONE);
 	HPDF_SetInfoAttr(c.pdf, HPDF_INFO_CREATOR, "trac");
@@ -279,8 +276,8 @@ int label_roll_write(const struct label_roll *roll, const struct label *label, u
 	}
 	if (rc >= 0 && !c.zpl)
 		rc = pdf_take(c.pdf, out, f);
-	else if (rc >= 0 && out->failed)
-		rc = fault_set(f, FAULT_IO, "not enough memory for %u labels", count);
+	else if (rc >= 0)
+		rc = buffer_check(out, FAULT_WORDS("the document"), f);
 	HPDF_Free(c.pdf);
 	return rc < 0 ? -1 : without_bars;
 }

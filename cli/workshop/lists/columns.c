@@ -169,18 +169,17 @@ static int64_t read_field(struct survey *s, const char *field)
 	return best ? read_day(s, best) : 0;
 }
 
-static int count_serial(struct survey *s, struct fault *f)
+static void count_serial(struct survey *s)
 {
 	const struct column *c = list_column(s->list, "serial");
 	const char *text = c ? list_text(s->list, (unsigned)(c - s->list->column)) : "";
 	if (!*text)
-		return 0;
-	if (hashtable_find(&s->serials, hash_text(text)) == HASHTABLE_END)
-		return hashtable_add(&s->serials, hash_text(text)) < 0
-			       ? fault_set(f, FAULT_IO, "no memory")
-			       : 0;
+		return;
+	if (hashtable_find(&s->serials, hash_text(text)) == HASHTABLE_END) {
+		hashtable_add(&s->serials, hash_text(text));
+		return;
+	}
 	s->repeats++;
-	return 0;
 }
 
 static const char *cell_of(const struct survey *s, const struct contents *c)
@@ -211,6 +210,7 @@ static bool contradicts_rival(struct survey *s, const struct contents *c, const 
 
 static int compare_row(struct survey *s, struct fault *f)
 {
+	(void)f;
 	const int64_t arrival = read_field(s, "arrived_on");
 	const int64_t from = arrival ? arrival : read_field(s, "created_on");
 	const bool is_wiped = read_field(s, "wiped_on") != 0;
@@ -229,7 +229,9 @@ static int compare_row(struct survey *s, struct fault *f)
 		}
 		dated += c->dates > 0;
 	}
-	return dated == 1 ? count_serial(s, f) : 0;
+	if (dated == 1)
+		count_serial(s);
+	return 0;
 }
 
 static int visit_rows(struct survey *s, unsigned most,
@@ -787,20 +789,15 @@ int columns_propose(struct list_plan *plan, struct fault *f)
 	struct contents *all = calloc(l->columns + 1, sizeof *all);
 	struct column *as_dates = calloc(l->columns + 1, sizeof *as_dates);
 	int rc = -1;
-	if (s && all && as_dates) {
-		for (unsigned i = 0; i < l->columns; i++) {
-			as_dates[i] = (struct column){ .is.field = "dated_on",
-						       .holds = HOLDS_DATE };
-			all[i].as_date = &as_dates[i];
-			read_title(&all[i], &l->column[i]);
-		}
-		plan->reading.is_surveyed = true;
-		*s = (struct survey){ plan, l, all, .end = all + l->columns };
-		rc = propose(s, has_wipes, f);
-		hashtable_clear(&s->serials);
-	} else {
-		fault_set(f, FAULT_IO, "no memory");
+	for (unsigned i = 0; i < l->columns; i++) {
+		as_dates[i] = (struct column){ .is.field = "dated_on", .holds = HOLDS_DATE };
+		all[i].as_date = &as_dates[i];
+		read_title(&all[i], &l->column[i]);
 	}
+	plan->reading.is_surveyed = true;
+	*s = (struct survey){ plan, l, all, .end = all + l->columns };
+	rc = propose(s, has_wipes, f);
+	hashtable_clear(&s->serials);
 	free(as_dates);
 	free(all);
 	free(s);

@@ -301,8 +301,7 @@ void reject_place(const struct list_plan *i, unsigned line, struct fault *why);
 void reject_show(const struct list_plan *i, unsigned number, unsigned line,
 		 const struct fault *why);
 /* Counts the current row as one that cannot be recorded. `l` has its readable cells. */
-int reject_row(struct list_plan *i, const struct fields *l, const struct fault *why,
-	       struct fault *f);
+void reject_row(struct list_plan *i, const struct fields *l, const struct fault *why);
 /* Returns the key that older versions gave to the row in the review list. */
 void bad_row_old_hash(const struct list_plan *i, const struct bad_row *row, struct hash *out);
 /* Puts the rejected rows into the review list. */

@@ -231,12 +231,13 @@ static void add_asked(struct asked_rows *a, const struct fields *l, const char *
 static int ask_rows(struct list_plan *i, struct asked_rows *a, struct fault *f)
 {
 	struct client *c = &i->batch->client;
-	bool is_recorded[ALIKE_ASKED_MAX], is_full = false;
+	bool is_recorded[ALIKE_ASKED_MAX];
 	unsigned kept = 0;
 	made_ids_recorded(c, a->id, a->count, is_recorded);
-	for (unsigned k = 0; k < a->count; k++)
-		is_full |= is_recorded[k]
-			   && hashtable_add(&i->known.recorded_names, a->name[k]) < 0;
+	for (unsigned k = 0; k < a->count; k++) {
+		if (is_recorded[k])
+			hashtable_add(&i->known.recorded_names, a->name[k]);
+	}
 	for (unsigned k = 0; k < a->values; k++) {
 		a->value[kept] = a->value[k];
 		a->row_of[kept] = a->row_of[k];
@@ -245,10 +246,11 @@ static int ask_rows(struct list_plan *i, struct asked_rows *a, struct fault *f)
 	a->count = a->values = 0;
 	if (kept && devices_alike(c, a->value, kept, true, f) < 0)
 		return -1;
-	for (unsigned k = 0; k < kept; k++)
-		is_full |= (a->value[k].is_known || a->value[k].has_others)
-			   && hashtable_add(&i->known.names, a->name[a->row_of[k]]) < 0;
-	return is_full ? fault_set(f, FAULT_IO, "no memory") : 0;
+	for (unsigned k = 0; k < kept; k++) {
+		if (a->value[k].is_known || a->value[k].has_others)
+			hashtable_add(&i->known.names, a->name[a->row_of[k]]);
+	}
+	return 0;
 }
 
 /* Whether find_known() checks every row, because the first rows may be the only new ones. */
@@ -264,8 +266,8 @@ static bool checks_all_rows(const struct list_plan *i)
 static int find_known(struct list_plan *i, struct fault *f)
 {
 	struct asked_rows *a = calloc(1, sizeof *a);
-	int got = 1, rc = a ? list_again(&i->list, f) : fault_set(f, FAULT_IO, "no memory");
-	while (a && rc == 0 && got != 0) {
+	int got = 1, rc = list_again(&i->list, f);
+	while (rc == 0 && got != 0) {
 		struct fields l = { 0 };
 		got = list_next(&i->list, &l, f);
 		rc = got < 0 && f->code != FAULT_INPUT ? -1 : 0;
@@ -590,8 +592,8 @@ int known_compare_row(struct list_plan *i, const struct fields *l, struct fault 
 				 first->line, serial, first->model, model);
 	if (first && tag && *first->tag && strncmp(first->tag, tag, sizeof first->tag - 1))
 		return fault_set(f, FAULT_INPUT, listed_twice, first->line, serial);
-	/* without memory the row is recorded as it is */
-	if (!first && ARRAY_MORE(i->known.row_model, i->known.serials.count, i->known.row_models)) {
+	if (!first) {
+		ARRAY_MORE(i->known.row_model, i->known.serials.count, i->known.row_models);
 		struct row_model *row = &i->known.row_model[i->known.serials.count];
 		row->line = i->list.csv.row_line;
 		snprintf(row->model, sizeof row->model, "%.47s", model ? model : "");
@@ -786,6 +788,7 @@ struct earlier_imports {
 
 static int take_earlier(void *ctx, const struct imported_list *row, struct fault *f)
 {
+	(void)f;
 	struct earlier_imports *all = ctx;
 	const struct fields *now = &all->plan->list.fixed;
 	const char *donor = all->plan->option.donor;
@@ -795,8 +798,7 @@ static int take_earlier(void *ctx, const struct imported_list *row, struct fault
 		agrees &= was_answered(row->answers, now->at[k].name, now->at[k].value);
 	if (!agrees || row->row_count <= 0)
 		return 0;
-	if (!ARRAY_MORE(all->at, all->count, all->room))
-		return fault_set(f, FAULT_IO, "no memory");
+	ARRAY_MORE(all->at, all->count, all->room);
 	struct recorded_before *one = &all->at[all->count++];
 	*one = (struct recorded_before){ .rows = (uint64_t)row->row_count };
 	snprintf(one->event, sizeof one->event, "%s", row->first_entry);

@@ -49,7 +49,7 @@ struct lists_request {
 
 struct list_plan;
 
-/* Open questions are not a failure. Sets *out also after a failure, unless memory is lacking. */
+/* Open questions are not a failure. Sets *out also after a failure. */
 int lists_plan(const struct lists_request *q, struct list_plan **out, struct fault *f);
 void lists_free(struct list_plan *plan);
 

@@ -119,9 +119,10 @@ static json_t *find_devices(struct list *l, const json_t *registers)
 		for (unsigned i = 0; got > 0 && i < l->columns; i++) {
 			const uint32_t hash = hash_letters(list_text(l, i));
 			if (hashtable_find(&wanted, hash) != HASHTABLE_END
-			    && hashtable_find(&seen, hash) == HASHTABLE_END
-			    && hashtable_add(&seen, hash) == 0)
+			    && hashtable_find(&seen, hash) == HASHTABLE_END) {
+				hashtable_add(&seen, hash);
 				json_array_append_new(found, json_integer(hash));
+			}
 		}
 	}
 	hashtable_clear(&wanted);

@@ -338,8 +338,6 @@ static int plan_list(struct list_plan *plan, struct fault *f)
 int lists_plan(const struct lists_request *q, struct list_plan **out, struct fault *f)
 {
 	struct list_plan *plan = *out = calloc(1, sizeof *plan);
-	if (!plan)
-		return fault_set(f, FAULT_IO, "no memory");
 	plan->request = q;
 	plan->option = q->options;
 	plan->batch = q->batch;

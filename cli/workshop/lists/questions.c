@@ -314,7 +314,7 @@ static const char *find_choice(const json_t *choices, const char *text)
 static int check_value(const struct kind *k, const char *field, const char *value, struct fault *f)
 {
 	struct draft *d = draft_create(k ? k : kind_by_name("received"));
-	const int rc = d ? draft_set(d, field, value, f) : fault_set(f, FAULT_IO, "no memory");
+	const int rc = draft_set(d, field, value, f);
 	draft_destroy(d);
 	return rc;
 }

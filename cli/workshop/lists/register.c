@@ -123,8 +123,7 @@ static int read_row(struct register_import *r, struct fault *f)
 	struct list_plan *plan = r->plan;
 	char key[TEXT_MAX + 1] = "";
 	struct fault why;
-	if (!ARRAY_MORE(r->row, r->row_count, r->row_capacity))
-		return fault_set(f, FAULT_IO, "no memory");
+	ARRAY_MORE(r->row, r->row_count, r->row_capacity);
 	struct register_row *row = memset(&r->row[r->row_count], 0, sizeof *row);
 	const int got = list_next(&plan->list, &row->cells, f);
 	const bool is_struck = got != 0 && list_is_struck(&plan->list);
@@ -138,10 +137,12 @@ static int read_row(struct register_import *r, struct fault *f)
 	row->lacks_type = types_lacks_answer(plan);
 	const bool is_good = clean_row(r, &row->cells, key, got < 0 ? &why : f) == 0 && got > 0;
 	row->key = strdup(key);
-	if (!row->key)
-		return fault_set(f, FAULT_IO, "no memory");
-	if (!is_good)
-		return f->code != FAULT_INPUT || register_refuse_row(r, row, f, f) < 0 ? -1 : 1;
+	if (!is_good && f->code != FAULT_INPUT)
+		return -1;
+	if (!is_good) {
+		register_refuse_row(r, row, f);
+		return 1;
+	}
 	row->first_note = plan->notes.count;
 	notes_collect(plan, &row->cells);
 	row->notes = plan->notes.count - row->first_note;
@@ -226,8 +227,9 @@ static int fill_chunk(struct register_import *r, struct chunk *c, unsigned *next
 			continue;
 		}
 		row_plan_clear(p);
-		if (f->code == FAULT_IO || register_refuse_row(r, row, f, f) < 0)
+		if (f->code == FAULT_IO)
 			return -1;
+		register_refuse_row(r, row, f);
 	}
 	return 0;
 }
@@ -255,7 +257,9 @@ static int visit_chunk(struct register_import *r, struct chunk *c, plan_visit *v
 		if (p + 1 < c->plan + c->count && !strcmp(p[1].row->key, p->row->key))
 			p->later = p + 1;
 		if (row_plan_match(r, p, last, &c->query.view, f) < 0) {
-			rc = f->code == FAULT_INPUT ? register_refuse_row(r, p->row, f, f) : -1;
+			rc = f->code == FAULT_INPUT ? 0 : -1;
+			if (rc == 0)
+				register_refuse_row(r, p->row, f);
 			continue;
 		}
 		last = p;
@@ -269,9 +273,9 @@ static int visit_rows(struct register_import *r, plan_visit *visit, const char *
 {
 	struct progress progress;
 	struct chunk *c = calloc(1, sizeof *c);
-	int rc = c ? 0 : fault_set(f, FAULT_IO, "no memory");
+	int rc = 0;
 	progress_start(&progress, activity, observer_explains());
-	for (unsigned next = 0; c && rc == 0 && next < r->row_count;) {
+	for (unsigned next = 0; rc == 0 && next < r->row_count;) {
 		rc = fill_chunk(r, c, &next, f);
 		if (rc == 0 && c->count)
 			rc = visit_chunk(r, c, visit, f);
@@ -325,8 +329,6 @@ int register_plan(struct list_plan *plan, struct fault *f)
 				 "a list with histories can have at most %d rows. Split it by year",
 				 REGISTER_ROWS_MAX);
 	struct register_import *r = plan->history = malloc(sizeof *r);
-	if (!r)
-		return fault_set(f, FAULT_IO, "no memory");
 	*r = (struct register_import){ plan,
 				       plan->batch,
 				       q->home,
@@ -347,7 +349,8 @@ int register_plan(struct list_plan *plan, struct fault *f)
 		return 0;
 	register_ask_values(r);
 	ask_struck(r);
-	if (register_ask_gaps(r, f) < 0 || register_find_former(r, f) < 0)
+	register_ask_gaps(r);
+	if (register_find_former(r, f) < 0)
 		return -1;
 	if (plan->refusal.code)
 		return 0;
@@ -373,8 +376,6 @@ static int store_notes(struct register_import *r, struct fault *f)
 	struct remarks *all = &r->plan->notes;
 	struct remark *chosen = calloc(all->count + 1, sizeof *chosen);
 	unsigned count = 0;
-	if (!chosen)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; i < all->count; i++) {
 		if (all->at[i].id)
 			chosen[count++] = all->at[i];
@@ -397,7 +398,8 @@ static bool note_refused(void *ctx, unsigned line, const struct fault *why)
 	r->plan->count.good--;
 	r->outcome[COUNT_REFUSED]++;
 	reject_show(r->plan, r->plan->count.bad + 1, line, why);
-	return register_refuse_row(r, row, why, &(struct fault){ 0 }) == 0;
+	register_refuse_row(r, row, why);
+	return true;
 }
 
 static int record_rows(struct register_import *r, struct fault *f)

@@ -247,15 +247,15 @@ Trac__Event *row_step_try(const struct register_import *r, const struct row_step
 /* --- register_gaps.c --- */
 
 /* Adds the questions about what the rows lack. */
-int register_ask_gaps(struct register_import *r, struct fault *f);
+void register_ask_gaps(struct register_import *r);
 
 /* --- register_joins.c: several rows for one stay --- */
 
 /* Sorts the rows, and lets those without an arrival continue a stay of the list or of the log. */
 int register_join_rows(struct register_import *r, struct fault *f);
 /* Counts the row as one that is not recorded. */
-int register_refuse_row(struct register_import *r, struct register_row *row,
-			const struct fault *why, struct fault *f);
+void register_refuse_row(struct register_import *r, struct register_row *row,
+			 const struct fault *why);
 
 /* --- register_changes.c: which cells have changed --- */
 

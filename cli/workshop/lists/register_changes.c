@@ -388,7 +388,7 @@ void changes_forget(struct register_import *r, const struct register_row *row)
 int changes_store(struct register_import *r, struct fault *f)
 {
 	const char *name = (const char *)r->cells.unsaved.data;
-	int rc = r->cells.unsaved.failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+	int rc = buffer_check(&r->cells.unsaved, FAULT_WORDS("the list"), f);
 	for (size_t left = r->cells.unsaved.used; rc == 0 && left > 0;) {
 		const char *value = name + strlen(name) + 1, *next = value + strlen(value) + 1;
 		rc = fact_set_text(r->db, name,

@@ -82,15 +82,14 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 	c->saved = calloc(text.used / SAVED_ROW_TEXT + 1, sizeof *c->saved);
 	c->former = calloc(text.used / SAVED_ROW_TEXT + 1, sizeof(char *));
 	c->is_paired = calloc(r->row_count + 1, sizeof *c->is_paired);
-	bool is_full = !c->saved || !c->former || !c->is_paired;
-	for (size_t at = 0; !is_full && at + SAVED_ROW_TEXT <= text.used; at += SAVED_ROW_TEXT) {
+	for (size_t at = 0; at + SAVED_ROW_TEXT <= text.used; at += SAVED_ROW_TEXT) {
 		memcpy(hex, text.data + at, SAVED_ROW_TEXT);
 		if (hex_read((uint8_t *)&c->saved[c->count], sizeof *c->saved, hex) == 0) {
 			const uint64_t key = get_u64(c->saved[c->count++].key);
-			is_full = hashtable_add(&c->saved_keys, key) < 0;
+			hashtable_add(&c->saved_keys, key);
 		}
 	}
-	for (unsigned k = 0; !is_full && k < r->row_count; k++) {
+	for (unsigned k = 0; k < r->row_count; k++) {
 		const struct saved_row s = describe(&r->row[k]);
 		const uint32_t known = hashtable_find(&c->saved_keys, get_u64(s.key));
 		r->row[k].may_be_tagged = known == HASHTABLE_END && row_tag(&r->row[k].cells)
@@ -98,16 +97,14 @@ static int read_saved(const struct register_import *r, struct comparison *c, str
 					      || fields_value(&r->row[k].cells, "imei"));
 		if (known != HASHTABLE_END)
 			take_arrival(&r->row[k], &c->saved[known]);
-		is_full = hashtable_add(&c->keys, get_u64(s.key)) < 0;
+		hashtable_add(&c->keys, get_u64(s.key));
 		for (unsigned part = 0; part < CONTENTS; part++)
-			is_full |= hashtable_add(&c->new_contents[part],
-						 known == HASHTABLE_END
-							 ? hash_number(get_u32(s.content[part]))
-							 : get_u64(s.key))
-				   < 0;
+			hashtable_add(&c->new_contents[part],
+				      known == HASHTABLE_END ? hash_number(get_u32(s.content[part]))
+							     : get_u64(s.key));
 	}
 	buffer_clear(&text);
-	return is_full ? fault_set(f, FAULT_IO, "no memory") : rc;
+	return rc;
 }
 
 static int read_device(const char *home, const char *reference, char out[TEXT_MAX + 1],

@@ -181,12 +181,10 @@ static void ask_sales(struct list_plan *plan, unsigned rows)
 						      register_sale_choices()) });
 }
 
-int register_ask_gaps(struct register_import *r, struct fault *f)
+void register_ask_gaps(struct register_import *r)
 {
 	struct gaps g = { 0 };
 	struct row_plan *p = calloc(1, sizeof *p);
-	if (!p)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (struct register_row *row = r->row; row < r->row + r->row_count; row++) {
 		if (row->is_refused || row->is_repeated)
 			continue;
@@ -201,5 +199,4 @@ int register_ask_gaps(struct register_import *r, struct fault *f)
 	if (g.unclear_sales)
 		ask_sales(r->plan, g.unclear_sales);
 	ask_columns(r->plan, &g);
-	return 0;
 }

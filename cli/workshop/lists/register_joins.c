@@ -12,14 +12,14 @@
 static const char *const identifiers[] = { "imei", "serial", "uuid", "label", "asset_tag" };
 #define IDENTIFIERS (sizeof identifiers / sizeof *identifiers)
 
-int register_refuse_row(struct register_import *r, struct register_row *row,
-			const struct fault *why, struct fault *f)
+void register_refuse_row(struct register_import *r, struct register_row *row,
+			 const struct fault *why)
 {
 	const struct fault copy = *why;
 	row->is_refused = true;
 	r->count[COUNT_REFUSED]++;
 	r->plan->list.line = row->line;
-	return reject_row(r->plan, &row->cells, &copy, f);
+	reject_row(r->plan, &row->cells, &copy);
 }
 
 /* --- the order of the rows --- */
@@ -177,14 +177,14 @@ static bool has_other_wipe(const struct register_row *stay, const struct registe
 	return false;
 }
 
-static int refuse_both(struct register_import *r, struct register_row *stay,
-		       struct register_row *row, struct fault *f)
+static void refuse_both(struct register_import *r, struct register_row *stay,
+			struct register_row *row)
 {
 	struct fault why;
 	fault_set(&why, FAULT_INPUT, "two rows have different wipes of %s. Keep only the last one",
 		  row->key);
-	return register_refuse_row(r, stay, &why, f) < 0 ? -1
-							 : register_refuse_row(r, row, &why, f);
+	register_refuse_row(r, stay, &why);
+	register_refuse_row(r, row, &why);
 }
 
 /* The later row decides about the exit, and the first one about everything else. */
@@ -231,12 +231,15 @@ static int join_row(struct register_import *r, struct register_row *row, struct 
 		fault_set(&why, FAULT_INPUT,
 			  "the row continues line %u, which is not recorded. Correct that line",
 			  list_row_number(&r->plan->list, stay->line));
-		return register_refuse_row(r, row, &why, f);
+		register_refuse_row(r, row, &why);
+		return 0;
 	}
 	if (has_left(r, stay) && has_left(r, row))
 		return has_next_exit(stay, row) ? inherit_arrival(row, stay, f) : 0;
-	return has_other_wipe(stay, row) ? refuse_both(r, stay, row, f)
-					 : merge_row(r, stay, row, f);
+	if (!has_other_wipe(stay, row))
+		return merge_row(r, stay, row, f);
+	refuse_both(r, stay, row);
+	return 0;
 }
 
 static int join_in_list(struct register_import *r, struct fault *f)

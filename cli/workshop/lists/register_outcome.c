@@ -84,10 +84,10 @@ static int add_pending(const struct register_import *r, const struct row_step *s
 	Trac__Event *e = s->is_new ? row_step_try(r, s, f) : s->changes.count ? s->edited : NULL;
 	if (!e)
 		return s->is_new ? -1 : 0;
-	return (s->is_new && history_own(h, e) < 0)
-			       || history_add_pending(h, e, r->batch->member, order) < 0
-		       ? fault_set(f, FAULT_IO, "no memory")
-		       : 0;
+	if (s->is_new)
+		history_own(h, e);
+	history_add_pending(h, e, r->batch->member, order);
+	return 0;
 }
 
 /* The log lacks the household of a hand-over. */
@@ -99,9 +99,10 @@ static int add_recorded(const struct register_import *r, const struct life_line 
 	if (input.event->has_kept && copies_read_whole(r->home, input.event, &whole, f) < 0)
 		return -1;
 	input.event = whole ? whole : input.event;
-	return (whole && history_own(h, whole) < 0) || history_add(h, &input) < 0
-		       ? fault_set(f, FAULT_IO, "no memory")
-		       : 0;
+	if (whole)
+		history_own(h, whole);
+	history_add(h, &input);
+	return 0;
 }
 
 static void count_contribution(void *count, const struct contribution *c)
@@ -130,7 +131,8 @@ static int compute_history(const struct register_import *r, const struct row_pla
 				return -1;
 		}
 	}
-	return history_compute(h) < 0 ? fault_set(f, FAULT_IO, "no memory") : 0;
+	history_compute(h);
+	return 0;
 }
 
 static enum register_count fate_of(const struct register_import *r, const struct life *l)

@@ -5,6 +5,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/lists/register.h"
+#include "proto/base/character.h"
 #include "store/private/placements.h"
 
 /* The hashes of this many bytes are stored together, which are those of some thousand rows. */
@@ -90,9 +91,7 @@ static void queue_shelf(struct register_import *r, const struct row_plan *p)
 	if (!p->has_earlier && p->life
 	    && placements_get(r->db, p->row->key, &placed, &(struct fault){ 0 }) != 0)
 		return;
-	size_t size = shelf ? strnlen(shelf, SHELF_NAME_MAX) : 0;
-	while (size && (shelf[size] & 0xc0) == 0x80)
-		size--;
+	const size_t size = shelf ? character_boundary(shelf, strnlen(shelf, SHELF_NAME_MAX)) : 0;
 	snprintf(placed.device, sizeof placed.device, "%s", p->row->key);
 	snprintf(placed.shelf, sizeof placed.shelf, "%.*s", (int)size, shelf ? shelf : "");
 	write_bytes(&r->shelves, p->row->arrival, EVENT_ID_SIZE);
@@ -116,7 +115,7 @@ void row_forget_queued(struct register_import *r, const struct register_row *row
 static int store_shelves(struct register_import *r, struct fault *f)
 {
 	struct placement placed;
-	int rc = r->shelves.failed ? fault_set(f, FAULT_IO, "no memory") : 0;
+	int rc = buffer_check(&r->shelves, FAULT_WORDS("the list"), f);
 	for (size_t at = 0; rc == 0 && at < r->shelves.used; at += EVENT_ID_SIZE + sizeof placed) {
 		memcpy(&placed, r->shelves.data + at + EVENT_ID_SIZE, sizeof placed);
 		rc = placements_remove(r->db, r->shelves.data + at, f) < 0

@@ -388,7 +388,7 @@ static json_t *learn(struct register_import *r, const struct subject *s,
 			  json_text(cell), "column", json_text(column ? column->title : NULL),
 			  "word", propose_word(s, cell), "count", 0);
 	if (json_object_set_new_nocheck(r->meanings, key, entry) < 0) {
-		fault_set(f, FAULT_IO, "no memory");
+		json_refuse(f);
 		return NULL;
 	}
 	const char *mapped = find_mapped(r, s->field, cell);
@@ -687,8 +687,6 @@ int register_settle_values(struct register_import *r, struct fault *f)
 	for (const struct register_row *row = r->row; row < r->row + r->row_count; row++)
 		last = row->line > last ? row->line : last;
 	struct register_row **by_line = calloc(last + 1, sizeof(struct register_row *));
-	if (!by_line)
-		return fault_set(f, FAULT_IO, "no memory");
 	int rc = take_released_answers(r, f) < 0 ? -1 : group_numbers(r, f);
 	for (const struct subject *s = subjects; s < subjects + SUBJECTS; s++) {
 		if (s == &subjects[RESULT] || s->choices == ticks)
@@ -842,7 +840,7 @@ void register_ask_values(struct register_import *r)
 	const bool omits_remarks = ask_all_remarks(r);
 	json_t **all = calloc(json_object_size(r->meanings) + 1, sizeof(json_t *));
 	unsigned count = 0, unknown_donors = 0, shown[SUBJECTS] = { 0 };
-	for (void *at = json_object_iter(r->meanings); all && at;
+	for (void *at = json_object_iter(r->meanings); at;
 	     at = json_object_iter_next(r->meanings, at)) {
 		json_t *entry = json_object_iter_value(at);
 		if (is_open(entry))

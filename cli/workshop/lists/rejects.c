@@ -37,8 +37,7 @@ void reject_show(const struct list_plan *i, unsigned number, unsigned line, cons
 			safe_sentence(lang_fault(&placed, words)));
 }
 
-int reject_row(struct list_plan *i, const struct fields *l, const struct fault *why,
-			struct fault *f)
+void reject_row(struct list_plan *i, const struct fields *l, const struct fault *why)
 {
 	const char *maker = fields_value(l, "maker"), *serial = fields_value(l, "serial");
 	if (!i->count.bad++) {
@@ -46,7 +45,7 @@ int reject_row(struct list_plan *i, const struct fields *l, const struct fault *
 		reject_place(i, i->list.line, &i->reject.first);
 	}
 	if (i->count.bad > ROWS_WAIT_MAX)
-		return 0;
+		return;
 	struct bad_row *row = &i->reject.wait[i->count.bad - 1];
 	*row = (struct bad_row){ .line = i->list.line, .why = strdup(why->text),
 				 .why_parts = strdup(why->parts), .row = fields_row(l) };
@@ -60,7 +59,6 @@ int reject_row(struct list_plan *i, const struct fields *l, const struct fault *
 	hash_bytes(i->list.csv.text, i->list.csv.used, &row->hash);
 	/* The devices of one row wait separately. */
 	row->hash.b[0] ^= (uint8_t)(i->list.parts.next > 1 ? i->list.parts.next : 0);
-	return row->why && row->why_parts && row->row ? 0 : fault_set(f, FAULT_IO, "no memory");
 }
 
 static unsigned noted(const struct list_plan *i)
@@ -76,7 +74,7 @@ void bad_row_old_hash(const struct list_plan *i, const struct bad_row *row, stru
 	hash_bytes(text, strlen(text), out);
 }
 
-static int keep(struct list_plan *i, struct waiting *r, const struct bad_row *row, struct fault *f)
+static int keep(struct list_plan *i, struct waiting *r, const struct bad_row *row)
 {
 	char path[PATH_MAX];
 	struct waiting_item like = {
@@ -96,7 +94,7 @@ static int keep(struct list_plan *i, struct waiting *r, const struct bad_row *ro
 	const struct waiting_item *item = waiting_find(r, &like.hash, like.line);
 	if (row->line && !(item && strstr(item->why, row->why)))
 		like.hash = row->hash;
-	item = waiting_add(r, &like, f);
+	item = waiting_add(r, &like);
 	i->count.waiting += item && item->state == ITEM_WAITS;
 	return item ? 0 : -1;
 }
@@ -109,13 +107,13 @@ int bad_rows_keep(struct list_plan *i, struct fault *f)
 			 ? waiting_open(r, i->request->home, true, f)
 			 : 0;
 	for (unsigned k = 0; rc == 0 && k < noted(i); k++)
-		rc = keep(i, r, &i->reject.wait[k], f);
+		rc = keep(i, r, &i->reject.wait[k]);
 	if (rc == 0 && i->count.bad > ROWS_WAIT_MAX) {
 		struct fault all = i->reject.first;
 		fault_prefix(&all, "%u more rows were rejected. Correct the list and import it "
 				   "again. The first error is",
 			     i->count.bad - ROWS_WAIT_MAX);
-		rc = keep(i, r, &(struct bad_row){ .why = all.text, .why_parts = all.parts }, f);
+		rc = keep(i, r, &(struct bad_row){ .why = all.text, .why_parts = all.parts });
 		i->count.waiting += i->count.bad - ROWS_WAIT_MAX - 1;
 	}
 	return rc == 0 ? waiting_save(r, f) : rc;

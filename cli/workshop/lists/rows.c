@@ -10,6 +10,7 @@
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/lists/internal.h"
 #include "proto/base/array.h"
+#include "proto/base/character.h"
 #include "proto/input/value.h"
 
 /* --- remarks: "Observations" may say anything, so no event has it --- */
@@ -38,12 +39,10 @@ void notes_collect(struct list_plan *i, const struct fields *l)
 				is = ident_of((Trac__IdentifierKind)word_value(
 					&trac__identifier_kind__descriptor, names[n]), value, "");
 		}
-		size = size > REMARK_MAX ? REMARK_MAX : size;
-		while (cell[size] && size && ((unsigned char)cell[size] & 0xc0) == 0x80)
-			size--;
-		if (is.junk || !size || !text_is_clean(cell, size)
-		    || !ARRAY_MORE(i->notes.at, i->notes.count, i->notes.room))
+		size = character_boundary(cell, size > REMARK_MAX ? REMARK_MAX : size);
+		if (is.junk || !size || !text_is_clean(cell, size))
 			continue;
+		ARRAY_MORE(i->notes.at, i->notes.count, i->notes.room);
 		const int64_t now_ms = clock_now_ms();
 		struct remark *one = &i->notes.at[i->notes.count++];
 		civil_format(now_ms, clock_zone(now_ms), day);
@@ -181,7 +180,8 @@ static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 		return fault_take(f, why.code, why.text, why.parts);
 	fault_unprefix(&why, "line %u");
 	reject_show(i, i->count.bad + 1, i->list.line, &why);
-	return reject_row(i, l, &why, f);
+	reject_row(i, l, &why);
+	return 0;
 }
 
 static int read_rows(struct list_plan *i, struct fault *f)
@@ -200,8 +200,11 @@ static int read_rows(struct list_plan *i, struct fault *f)
 		} else if (got < 0 && f->code == FAULT_INPUT) {
 			const struct fault why = *f;   /* the first reading has told it */
 			rc = (types_has_unknown_word(i) && row_take_type(i, &l, f) < 0)
-				|| lists_take_imeis(&i->list, &l, f) < 0 ? -1
-				: reject_row(i, &l, &why, f);
+					     || lists_take_imeis(&i->list, &l, f) < 0
+				     ? -1
+				     : 0;
+			if (rc == 0)
+				reject_row(i, &l, &why);
 		} else {
 			rc = got < 0 ? -1 : 1;
 		}
@@ -246,8 +249,9 @@ static int take_refused(struct list_plan *i, struct fault *f)
 		if (rc == 0 && i->list.line == i->reject.late[n].line) {
 			row_make_plain(&l);
 			reject_show(i, i->count.bad + 1, i->list.line, &i->reject.late[n].why);
-			rc = lists_take_imeis(&i->list, &l, f) < 0 ? -1
-				: reject_row(i, &l, &i->reject.late[n++].why, f);
+			rc = lists_take_imeis(&i->list, &l, f) < 0 ? -1 : 0;
+			if (rc == 0)
+				reject_row(i, &l, &i->reject.late[n++].why);
 		}
 		fields_clear(&l);
 	}

@@ -2,6 +2,7 @@
  * meaning: « oui ? » is no yes, and « Prête » is not « Prêté ». */
 #include <ctype.h>
 #include <string.h>
+#include <utf8proc.h>
 
 #include "cli/core/output/text.h"
 #include "cli/workshop/lists/internal.h"
@@ -25,10 +26,12 @@ void spelling_normalise(const char *text, char *out, size_t capacity)
 		const uint32_t c = character_at(text, &size);
 		if (is_blank(c) || used + size >= capacity)
 			continue;
-		memcpy(out + used, text, size);
+		/* Answers are stored under this text, so only the case of Latin-1 is folded. */
+		if (c <= 0xff)
+			character_put(out + used, (uint32_t)utf8proc_tolower((utf8proc_int32_t)c));
+		else
+			memcpy(out + used, text, size);
 		used += size;
-		if ((c >= 'A' && c <= 'Z') || (c >= 0xc0 && c <= 0xde && c != 0xd7))
-			out[used - 1] = (char)(out[used - 1] + 0x20);
 	}
 	out[used] = '\0';
 }

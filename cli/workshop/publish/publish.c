@@ -289,8 +289,6 @@ static int make(struct folder *w, const struct publish_request *q, struct fault 
 int publish_write(const struct publish_request *q, struct publish_result *out, struct fault *f)
 {
 	struct folder *w = calloc(1, sizeof *w);
-	if (!w)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	folder_init(w);
 	const int rc = make(w, q, f);
 	*out = (struct publish_result){ .threshold = w->p.threshold, .is_reproduced = is_again(w) };
@@ -306,10 +304,6 @@ int publish_write(const struct publish_request *q, struct publish_result *out, s
 struct publishing *publish_compute(const char *home, unsigned from, unsigned to, struct fault *f)
 {
 	struct publishing *p = calloc(1, sizeof *p);
-	if (!p) {
-		fault_set(f, FAULT_IO, "not enough memory");
-		return NULL;
-	}
 	buffer_init(&p->horizon, HORIZON_BYTES_MAX);
 	month_name(from, p->from);
 	month_name(to, p->to);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/output/json.h"
 #include "cli/workshop/documents/book.h"
 #include "cli/workshop/publish/internal.h"
 #include "proto/event/event.h"
@@ -230,7 +231,7 @@ int publish_schema(const struct publishing *p, struct buffer *out, struct fault 
 	char *text = j ? json_dumps(j, JSON_INDENT(2)) : NULL;
 	json_decref(j);
 	if (!text)
-		return fault_set(f, FAULT_IO, "not enough memory for the schema");
+		return json_refuse(f);
 	write_format(out, "%s\n", text);
 	free(text);
 	return 0;
@@ -379,8 +380,7 @@ int publish_book(const struct publishing *p, struct buffer *out, struct fault *f
 		return -1;
 	s = book_create("Reconditionnement solidaire", civil_to_ms(&when));
 	if (!s)
-		return fault_set(f, FAULT_IO, "cannot create the workbook: not enough memory, or "
-					      "no free space in /tmp");
+		return fault_words(f, FAULT_IO, book_refusal);
 	memcpy(column, text_column, sizeof text_column);
 	column[TEXTS] = (struct book_column){ "Ateliers déclarants", 12, BOOK_TEXT };
 	for (unsigned i = 0; i < PUBLISHED_COUNT; i++)

@@ -237,8 +237,8 @@ static int reporting_ask(void *ctx, unsigned first, unsigned last, bool quarter)
 		};
 		snprintf(at.place, sizeof at.place, "%s", r->reporting[i]->department ?
 			 r->reporting[i]->department : "");
-		if (ARRAY_MORE(p->reporting, p->reporting_count, p->reporting_room))
-			p->reporting[p->reporting_count++] = at;
+		ARRAY_MORE(p->reporting, p->reporting_count, p->reporting_room);
+		p->reporting[p->reporting_count++] = at;
 	}
 	unpack_free(reply);
 	w->done++;
@@ -302,8 +302,6 @@ int publish_table(const char *home, bool shows_progress, struct publishing *p, s
 						 "Choose a later start with --from");
 	p->value = calloc((size_t)TABLE_NUMBERS * p->months * PUBLISH_PLACES_MAX,
 			  sizeof *p->value);
-	if (!p->value)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	if (numbers_read(home, p, f) < 0)
 		return -1;
 	households_find(p);

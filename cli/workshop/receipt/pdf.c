@@ -399,7 +399,7 @@ static int sign(const char *home, struct buffer *pdf, struct fault *f)
 	unpack_free(r);
 	query_clear(&members);
 	buffer_clear(&bundle);
-	return pdf->failed ? fault_set(f, FAULT_IO, "not enough memory") : rc;
+	return buffer_check(pdf, FAULT_WORDS("the document"), f) < 0 ? -1 : rc;
 }
 
 int receipt_write_pdf(const struct receipt *r, bool french, struct buffer *out, struct fault *f)
@@ -409,15 +409,13 @@ int receipt_write_pdf(const struct receipt *r, bool french, struct buffer *out, 
 				 "receipt %s is cancelled. Make a new one for this donor",
 				 r->reference);
 	struct sheet *s = calloc(1, sizeof *s);
-	if (!s)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	s->pdf = pdf_create(_("Donation receipt"), french);
 	s->receipt = r;
 	s->donor = r->donor;
 	if (!pdf_can_print(s->donor.name, pdf_has_unicode_font()))
 		*s->donor.name = '\0';
 	s->words.french = french;
-	const int rc = s->pdf ? lay_out(s, out, f) : fault_set(f, FAULT_IO, "not enough memory");
+	const int rc = lay_out(s, out, f);
 	pdf_destroy(s->pdf);
 	free(s);
 	return rc < 0 ? -1 : sign(r->query.view.home, out, f);

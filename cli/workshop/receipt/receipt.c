@@ -76,10 +76,8 @@ static int load(struct receipt *r, const char *home, const char *reference, stru
 	home_member(home, member);
 	if (query_ask(&r->query, home, reference, TRAC__LOOKUP_SCOPE__LOOKUP_RECEIPT, f) < 0)
 		return -1;
-	const int rc = donor_collect(&v->lives, &v->parts,
-				     &(struct donor_choice){ .receipt = r->reference }, &r->gift);
-	if (rc < 0)
-		return fault_set(f, FAULT_IO, "not enough memory");
+	donor_collect(&v->lives, &v->parts, &(struct donor_choice){ .receipt = r->reference },
+		      &r->gift);
 	if (!r->gift.receipt || strcmp(r->gift.receipt->input->author, member) != 0)
 		return fault_set(f, FAULT_ABSENT,
 				 "\"%s\" is not a receipt of this workshop. "
@@ -149,8 +147,7 @@ static int add_arrival(void *selection, const char *device, const struct life_li
 	     && e->body_case != TRAC__EVENT__BODY_MEDIUM_RECEIVED)
 	    || event_reports_missing(e) || line->is_reception)
 		return 0;
-	if (!ARRAY_MORE(s->rows.at, s->rows.count, s->rows.room))
-		return fault_set(f, FAULT_IO, "not enough memory");
+	ARRAY_MORE(s->rows.at, s->rows.count, s->rows.room);
 	struct donor_row *row = &s->rows.at[s->rows.count++];
 	*row = (struct donor_row){ .has_arrived = true };
 	snprintf(row->device, sizeof row->device, "%s", device);
@@ -362,8 +359,7 @@ static int add_item(struct selection *s, const struct view *v, const struct dono
 		json_object_set_new(p->earlier, earlier, json_true());
 	if (earlier || (row->has_arrived && !is_ticked(s->ticked, row->device)))
 		return 0;
-	if (!ARRAY_MORE(p->item, p->count, p->room))
-		return fault_set(f, FAULT_IO, "not enough memory");
+	ARRAY_MORE(p->item, p->count, p->room);
 	struct receipt_item *item = &p->item[p->count++];
 	*item = (struct receipt_item){ .type = is_disk ? LOT_TYPES : l->type,
 				       .is_missing = !row->has_arrived };

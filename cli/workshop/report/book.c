@@ -62,9 +62,7 @@ int report_book(const struct report *r, struct buffer *out, struct fault *f)
 	struct sheet sheet[REPORT_TABLES] = { 0 };
 	struct book *b = book_create(_("Activity report"), r->made_ms);
 	if (!b)
-		return fault_set(f, FAULT_IO,
-				 "cannot create the workbook: not enough memory, or no free space "
-				 "in /tmp");
+		return fault_words(f, FAULT_IO, book_refusal);
 	for (unsigned i = 0; i < REPORT_TABLES; i++) {
 		if (r->table[i].rows)
 			add_table(b, &r->table[i], &sheet[i]);

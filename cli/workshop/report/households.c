@@ -23,16 +23,12 @@ struct counted_hand_over {
 struct hand_overs {
 	unsigned count, room;
 	struct counted_hand_over *at; /* owned; sorted by event, once all are added */
-	bool failed;
 };
 
 static void add_hand_over(void *list, const uint8_t event[EVENT_ID_SIZE], const char *commune)
 {
 	struct hand_overs *l = list;
-	if (!ARRAY_MORE(l->at, l->count, l->room)) {
-		l->failed = true;
-		return;
-	}
+	ARRAY_MORE(l->at, l->count, l->room);
 	struct counted_hand_over *h = &l->at[l->count++];
 	*h = (struct counted_hand_over){ .commune = "" };
 	memcpy(h->event, event, EVENT_ID_SIZE);
@@ -81,7 +77,7 @@ static int read_hand_overs(const char *home, unsigned from, unsigned to, struct 
 			add_hand_over(out, r->last.event, r->text[REQUEST_COMMUNE]);
 	}
 	sort_hand_overs(out);
-	return rc == 0 && out->failed ? fault_set(f, FAULT_IO, "not enough memory") : rc;
+	return rc;
 }
 
 /* Marks the hand-overs that the indicator of `asked` counts. */
@@ -145,7 +141,7 @@ static int compare_communes(const void *left, const void *right)
 }
 
 /* This changes the order of the list. */
-static int sum_communes(struct hand_overs *l, struct report_households *out, struct fault *f)
+static void sum_communes(struct hand_overs *l, struct report_households *out)
 {
 	if (l->count)
 		qsort(l->at, l->count, sizeof *l->at, compare_communes);
@@ -153,8 +149,7 @@ static int sum_communes(struct hand_overs *l, struct report_households *out, str
 		if (!*h->commune || !(h->counts[NOW][GIVEN] || h->counts[EARLIER][GIVEN]))
 			continue;
 		if (!out->count || strcmp(out->commune[out->count - 1].code, h->commune) != 0) {
-			if (!ARRAY_MORE(out->commune, out->count, out->room))
-				return fault_set(f, FAULT_IO, "not enough memory");
+			ARRAY_MORE(out->commune, out->count, out->room);
 			out->commune[out->count] = (struct report_commune){ .code = "" };
 			memcpy(out->commune[out->count++].code, h->commune, COMMUNE_CODE_SIZE);
 		}
@@ -164,7 +159,6 @@ static int sum_communes(struct hand_overs *l, struct report_households *out, str
 		sum->low_income += h->counts[NOW][LOW_INCOME];
 		sum->unknown_income += h->counts[NOW][UNKNOWN_INCOME];
 	}
-	return 0;
 }
 
 /* Keeps the requests whose hand-over counts in the report. */
@@ -185,12 +179,10 @@ static int compare_prescribers(const void *left, const void *right)
 	return a->met != b->met ? (a->met < b->met) - (a->met > b->met) : strcmp(a->name, b->name);
 }
 
-static int sum_prescribers(const struct requests *closed, const struct hand_overs *l,
-			   struct report_households *out, struct fault *f)
+static void sum_prescribers(const struct requests *closed, const struct hand_overs *l,
+			    struct report_households *out)
 {
 	out->prescriber = calloc(closed->count + 1, sizeof *out->prescriber);
-	if (!out->prescriber)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	for (const struct request *r = closed->at; r < closed->at + closed->count; r++) {
 		struct report_prescriber *p = out->prescriber, *end = p + out->prescriber_count;
 		if (!find_hand_over(l, r->last.event)->counts[NOW][MEETS_REQUEST])
@@ -203,7 +195,6 @@ static int sum_prescribers(const struct requests *closed, const struct hand_over
 		p->met++;
 	}
 	qsort(out->prescriber, out->prescriber_count, sizeof *out->prescriber, compare_prescribers);
-	return 0;
 }
 
 int households_ask(struct report_households *out, const char *home,
@@ -218,12 +209,12 @@ int households_ask(struct report_households *out, const char *home,
 	if (rc == 0)
 		keep_counted(&closed, &l);
 	for (unsigned i = NOW; rc == 0 && i < periods; i++)
-		rc = board_count_waits(&closed, (int)(scope->from - 12 * i),
-				       (int)(scope->to - 12 * i), &out->waits[i], f);
+		board_count_waits(&closed, (int)(scope->from - 12 * i), (int)(scope->to - 12 * i),
+				  &out->waits[i]);
 	if (rc == 0)
-		rc = sum_prescribers(&closed, &l, out, f);
+		sum_prescribers(&closed, &l, out);
 	if (rc == 0)
-		rc = sum_communes(&l, out, f);
+		sum_communes(&l, out);
 	free(closed.at);
 	free(l.at);
 	return rc;

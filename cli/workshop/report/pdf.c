@@ -1,4 +1,5 @@
 /* Writes a report as a PDF, and has tracd sign it. */
+#include "cli/core/output/json.h"
 #include "cli/workshop/certificate/certificate.h"
 #include "cli/workshop/documents/pdf.h"
 
@@ -279,10 +280,6 @@ static int write_pages(const struct report *r, const struct author *s, const str
 	if (qr_make(&code, hex, f) < 0)
 		return -1;
 	struct pdf *pdf = pdf_create(_("Activity and impact report"), r->french);
-	if (!pdf) {
-		qr_clear(&code);
-		return fault_set(f, FAULT_IO, "not enough memory");
-	}
 	put_head(pdf, s, &code);
 	put_scope(pdf, r);
 	if (r->confidential) {
@@ -316,7 +313,7 @@ static int hash_numbers(const struct report *r, struct hash *out, struct fault *
 	char *text = j ? json_dumps(j, JSON_COMPACT | JSON_SORT_KEYS) : NULL;
 	json_decref(j);
 	if (!text)
-		return fault_set(f, FAULT_IO, "not enough memory");
+		return json_refuse(f);
 	hash_bytes(text, strlen(text), out);
 	free(text);
 	return 0;
@@ -341,7 +338,7 @@ int report_pdf(const char *home, const struct report *r, struct buffer *out, str
 		goto out;
 	pdf_signature_add(out, (struct span){ note.data, note.used },
 			  (struct span){ s.bundle.data, s.bundle.used });
-	rc = out->failed ? fault_set(f, FAULT_IO, "not enough memory") : 0;
+	rc = buffer_check(out, FAULT_WORDS("the document"), f);
 out:
 	query_clear(&s.members);
 	buffer_clear(&s.bundle);

@@ -675,11 +675,9 @@ static void add_place_rows(struct report *r, struct place *place, unsigned count
 
 /* A report has only one table of places, because the difference between two could identify a
  * household. It lists départements if no commune is large enough to be named. */
-static int add_places(struct report *r, const struct report_counts *n, struct fault *f)
+static void add_places(struct report *r, const struct report_counts *n)
 {
 	struct place *place = calloc(n->households.count + PUBLISH_PLACES_MAX, sizeof *place);
-	if (!place)
-		return fault_set(f, FAULT_IO, "not enough memory");
 	struct report_table *t = begin_table(r, REPORT_PLACES, "communes",
 					     _("By recipient's commune"), _("Commune"));
 	add_given_columns(r, t);
@@ -690,7 +688,6 @@ static int add_places(struct report *r, const struct report_counts *n, struct fa
 		add_place_rows(r, place, find_places(r, n, place), false);
 	}
 	free(place);
-	return 0;
 }
 
 /* --- prescribers --- */
@@ -915,10 +912,6 @@ struct report *report_make(const char *home, const struct report_scope *scope, b
 {
 	struct report *r = calloc(1, sizeof *r);
 	struct report_counts n;
-	if (!r) {
-		fault_set(f, FAULT_IO, "not enough memory");
-		return NULL;
-	}
 	r->scope = *scope;
 	r->french = french;
 	r->is_compared = scope->to - scope->from < 12;
@@ -944,14 +937,16 @@ struct report *report_make(const char *home, const struct report_scope *scope, b
 		add_prescribers(r, &n.households);
 		add_workshops(r, &n);
 		add_gaps(r, &n);
-		rc = add_places(r, &n, f) < 0 ? -1 : add_balance(r, &n, home, f);
+		add_places(r, &n);
+		rc = add_balance(r, &n, home, f);
 		if (n.published && *scope->area && !*scope->member)
 			add_residents(r, &n);
 		add_method(r, &n);
 	}
 	counts_clear(&n);
-	if (rc == 0 && (r->gaps.failed || r->method.failed))
-		rc = fault_set(f, FAULT_IO, "not enough memory");
+	if (rc == 0)
+		rc = buffer_check(r->gaps.failed ? &r->gaps : &r->method, FAULT_WORDS("the text"),
+				  f);
 	if (rc == 0)
 		return r;
 	report_destroy(r);

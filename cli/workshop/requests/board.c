@@ -118,13 +118,11 @@ static int compare_days(const void *left, const void *right)
 	return (*a > *b) - (*a < *b);
 }
 
-int board_count_waits(const struct requests *closed, int first_month, int last_month,
-		      struct board_waits *out, struct fault *f)
+void board_count_waits(const struct requests *closed, int first_month, int last_month,
+		       struct board_waits *out)
 {
 	unsigned *days = calloc(closed->count + 1, sizeof *days);
 	*out = (struct board_waits){ 0 };
-	if (!days)
-		return fault_set(f, FAULT_IO, "no memory");
 	for (unsigned i = 0; i < closed->count; i++) {
 		const struct request *r = &closed->at[i];
 		const int month = board_closed_month(r);
@@ -141,7 +139,6 @@ int board_count_waits(const struct requests *closed, int first_month, int last_m
 		out->long_days = days[(out->met * 9 - 1) / 10];
 	}
 	free(days);
-	return 0;
 }
 
 /* --- partners --- */
@@ -192,8 +189,6 @@ int partners_list(struct partners *out, const char *home, unsigned skip, unsigne
 	if (!out->stock.count)
 		return 0;
 	out->at = calloc(out->stock.count, sizeof *out->at);
-	if (!out->at)
-		return fault_set(f, FAULT_IO, "no memory");
 	if (client_open(&c, home, f) < 0)
 		return -1;
 	const int rc = read_partners(out, &c, f);

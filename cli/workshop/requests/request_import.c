@@ -379,8 +379,7 @@ static int read_rows(struct work *w, struct fault *f)
 {
 	struct request_list *l = w->im->list;
 	for (;;) {
-		if (!ARRAY_MORE(w->row, w->count, w->room))
-			return fault_set(f, FAULT_IO, "no memory");
+		ARRAY_MORE(w->row, w->count, w->room);
 		struct row *row = &w->row[w->count];
 		*row = (struct row){ 0 };
 		const int got = request_list_next(l, &w->im->defaults, &row->fields, f);
@@ -442,10 +441,6 @@ int request_import_run(struct request_import *im, const char *path, struct fault
 	struct work *w = calloc(1, sizeof *w);
 	im->list = calloc(1, sizeof *im->list);
 	im->refused = json_array();
-	if (!w || !im->list) {
-		free(w);
-		return fault_set(f, FAULT_IO, "no memory");
-	}
 	w->im = im;
 	const int rc = open_list(im, path, f) < 0 ? -1 : import_rows(w, f);
 	free(w);

@@ -7,6 +7,7 @@
 #include "cli/core/output/messages.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/files/cell_date.h"
+#include "proto/base/character.h"
 #include "proto/event/check.h"
 #include "proto/event/words.h"
 #include "proto/ident/data.h"
@@ -216,13 +217,10 @@ static int join_text(struct fields *row, const struct field *cell, struct fault 
 {
 	char all[2 * TEXT_MAX];
 	const char *before = fields_value(row, cell->name);
-	size_t size = TEXT_MAX - strlen(ELLIPSIS);
 	snprintf(all, sizeof all, "%s%s%s", before ? before : "", before ? ", " : "", cell->value);
-	if (strlen(all) > TEXT_MAX) {
-		while (((unsigned char)all[size] & 0xc0) == 0x80)
-			size--;
-		memcpy(all + size, ELLIPSIS, sizeof ELLIPSIS);
-	}
+	if (strlen(all) > TEXT_MAX)
+		memcpy(all + character_boundary(all, TEXT_MAX - strlen(ELLIPSIS)), ELLIPSIS,
+		       sizeof ELLIPSIS);
 	return fields_set(row, cell->name, all, f);
 }
 

@@ -51,8 +51,8 @@ struct board_waits {
 	unsigned median_days, long_days; /* of the met requests; 9 in 10 waited at most long_days */
 };
 /* Counts the requests that were closed in these months, as board_closed_month() numbers them. */
-int board_count_waits(const struct requests *closed, int first_month, int last_month,
-		      struct board_waits *out, struct fault *f);
+void board_count_waits(const struct requests *closed, int first_month, int last_month,
+		       struct board_waits *out);
 
 struct entrusted {
 	char partner[TEXT_MAX + 1]; /* "": not named */
@@ -127,7 +127,7 @@ struct request_import {
 	enum date_order dates;
 	bool is_dry_run;
 
-	struct request_list *list; /* owned; NULL only without memory */
+	struct request_list *list; /* owned */
 	struct fields defaults;    /* owned; the fixed fields of the map */
 	bool has_ambiguous_dates;
 	unsigned count[ROW_RESULTS];

@@ -22,8 +22,7 @@ static const char *const place_name[TRAY_PLACES] = { "on", "sure", "late", "due"
 
 static struct tray *trays_more(struct trays *t, const char *who, const char *act)
 {
-	if (!ARRAY_MORE(t->at, t->count, t->room))
-		return NULL;
+	ARRAY_MORE(t->at, t->count, t->room);
 	struct tray *one = &t->at[t->count++];
 	*one = (struct tray){ .count = 0 };
 	snprintf(one->who, sizeof one->who, "%s", who);
@@ -34,10 +33,11 @@ static struct tray *trays_more(struct trays *t, const char *who, const char *act
 static int tray_add(struct tray *t, const char *code, enum tray_place place, int64_t ms,
 		    struct fault *f)
 {
-	if (t->count >= TRAY_ITEMS_MAX || !ARRAY_MORE(t->item, t->count, t->room))
+	if (t->count >= TRAY_ITEMS_MAX)
 		return fault_set(f, FAULT_LIMIT, "the list of devices to scan is too long: the "
 						 "limit is %d devices",
 						 TRAY_ITEMS_MAX);
+	ARRAY_MORE(t->item, t->count, t->room);
 	struct tray_item *i = &t->item[t->count++];
 	*i = (struct tray_item){ .place = place, .ms = ms };
 	snprintf(i->code, sizeof i->code, "%s", code);
@@ -46,11 +46,10 @@ static int tray_add(struct tray *t, const char *code, enum tray_place place, int
 
 static int take_tray(void *ctx, const struct tray_row *row, struct fault *f)
 {
+	(void)f;
 	struct tray *one = trays_more(ctx, row->worker, row->action);
-	char *copy = one ? strdup(row->answers) : NULL, *rest = copy, *answer;
+	char *copy = strdup(row->answers), *rest = copy, *answer;
 	struct fault ignored;                  /* then the form asks again */
-	if (!copy)
-		return fault_set(f, FAULT_IO, "no memory");
 	one->row = row->id;
 	while ((answer = strsep(&rest, "\t")) != NULL) {
 		const char *field = strsep(&answer, "=");
@@ -137,8 +136,9 @@ static int save_tray(struct private_db *db, struct tray *t, struct fault *f)
 		write_cell(&answers, t->answers.at[i].value);
 	}
 	struct tray_row row = { t->row, t->who, t->act, text_end(&answers) };
-	const int rc = answers.failed ? fault_set(f, FAULT_IO, "no memory")
-		: trays_store(db, &row, f);
+	const int rc = buffer_check(&answers, FAULT_WORDS("the text"), f) < 0
+			       ? -1
+			       : trays_store(db, &row, f);
 	buffer_clear(&answers);
 	t->row = row.id;
 	return rc < 0 ? -1 : save_items(db, t, f);

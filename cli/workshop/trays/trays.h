@@ -67,7 +67,7 @@ void trays_close(struct trays *t);
 
 /* The tray of somebody; NULL: there is none. */
 struct tray *tray_of(const struct trays *t, const char *who);
-/* The same, or a new one. NULL: no memory. */
+/* The same, or a new one. */
 struct tray *tray_for(struct trays *t, const char *who);
 /* Whether there is something to do with it: not only devices that were looked at. */
 bool tray_is_begun(const struct tray *t);

@@ -93,24 +93,18 @@ json_t *barcodes_find(struct span grey, unsigned long width, unsigned long heigh
 		return NULL;
 	}
 	void *scanner = zbar.image_scanner_create(), *image = zbar.image_create();
-	json_t *found = scanner && image ? json_array() : NULL;
-	if (found) {
-		zbar.image_scanner_set_config(scanner, ZBAR_ALL, ZBAR_ENABLE, 0);
-		for (size_t i = 0; i < FORMATS; i++)
-			zbar.image_scanner_set_config(scanner, formats[i].type, ZBAR_ENABLE, 1);
-		zbar.image_scanner_set_config(scanner, ZBAR_ALL, ZBAR_TEST_INVERTED, 1);
-		zbar.image_set_format(image, ZBAR_GREY);
-		zbar.image_set_size(image, (unsigned)width, (unsigned)height);
-		zbar.image_set_data(image, grey.data, grey.size, NULL);
-		zbar.scan_image(scanner, image);
-		for (const void *s = zbar.image_first_symbol(image); s; s = zbar.symbol_next(s))
-			json_array_append_new(found, symbol_json(s));
-	} else {
-		fault_set(f, FAULT_IO, "no memory");
-	}
-	if (image)
-		zbar.image_destroy(image);
-	if (scanner)
-		zbar.image_scanner_destroy(scanner);
+	json_t *found = json_array();
+	zbar.image_scanner_set_config(scanner, ZBAR_ALL, ZBAR_ENABLE, 0);
+	for (size_t i = 0; i < FORMATS; i++)
+		zbar.image_scanner_set_config(scanner, formats[i].type, ZBAR_ENABLE, 1);
+	zbar.image_scanner_set_config(scanner, ZBAR_ALL, ZBAR_TEST_INVERTED, 1);
+	zbar.image_set_format(image, ZBAR_GREY);
+	zbar.image_set_size(image, (unsigned)width, (unsigned)height);
+	zbar.image_set_data(image, grey.data, grey.size, NULL);
+	zbar.scan_image(scanner, image);
+	for (const void *s = zbar.image_first_symbol(image); s; s = zbar.symbol_next(s))
+		json_array_append_new(found, symbol_json(s));
+	zbar.image_destroy(image);
+	zbar.image_scanner_destroy(scanner);
 	return found;
 }

@@ -9,6 +9,7 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/workshop/web/tablets.h"
+#include "proto/base/character.h"
 
 static void secret_make(char out[WEB_SECRET + 1])
 {
@@ -88,9 +89,7 @@ void browser_rename(struct visit *v, const char *name)
 {
 	size_t size = strcspn(name, "\t\r\n");         /* of one line: files have it */
 	if (size > WHO_MAX)
-		size = WHO_MAX;
-	while (size && (name[size] & 0xc0) == 0x80)    /* not in the middle of a character */
-		size--;
+		size = character_boundary(name, WHO_MAX);
 	snprintf(v->who->name, WHO_MAX + 1, "%.*s", (int)size, name);
 	if (!size)
 		snprintf(v->who->name, WHO_MAX + 1, "%s", visit_who(v));

@@ -204,8 +204,7 @@ int door_open(struct door *d, struct web *w, const char *host, uint16_t *port, s
 	d->web = w;
 	d->guests = (struct guests){ .came = on_guest, .ctx = d, .life_s = STRANGER_S };
 	d->server = evhttp_new(w->base);
-	if (!d->server || guests_open(&d->guests, w->base) < 0)
-		return fault_set(f, FAULT_IO, "no memory");
+	guests_open(&d->guests, w->base);
 	evhttp_set_max_headers_size(d->server, HEADERS_MAX);
 	evhttp_set_max_body_size(d->server, WEB_BODY_MAX);
 	evhttp_set_allowed_methods(d->server, EVHTTP_REQ_GET | EVHTTP_REQ_HEAD | EVHTTP_REQ_POST);

@@ -176,8 +176,6 @@ int tablets_open(struct web *w, const char *listen, const char *proxy, struct fa
 		return 0;
 	tablets_close(w);
 	struct tablets *room = w->room = calloc(1, sizeof *room);
-	if (!room)
-		return fault_set(f, FAULT_IO, "no memory");
 	code_make(room);
 	if (proxy && proxy_at(room, proxy, f) == 0)
 		return 0;
@@ -409,12 +407,11 @@ void tablets_called(struct web *w, struct evhttp_request *r)
 	else
 		rc = tablets_open(w, evhttp_find_header(&all, "listen"),
 				  evhttp_find_header(&all, "proxy"), &f);
-	if (rc < 0 && body)
+	if (rc < 0)
 		evbuffer_add_printf(body, "%s", lang_fault(&f, words));
 	evhttp_send_reply(r, rc < 0 ? HTTP_BADREQUEST : HTTP_OK, NULL, body);
 	evhttp_clear_headers(&all);
-	if (body)
-		evbuffer_free(body);
+	evbuffer_free(body);
 }
 
 /* --- on the page of the node --- */

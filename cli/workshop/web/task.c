@@ -64,7 +64,7 @@ static void child_run(const struct worker_watch *watch, void *arg, int out, int 
 	if (watch->work(arg, stdout, &end.fault) == 0)
 		end.fault.code = FAULT_NONE;
 	if (fflush(stdout) && end.fault.code == FAULT_NONE)
-		fault_set(&end.fault, FAULT_IO, "no memory");
+		fault_set(&end.fault, FAULT_IO, "%s: %s", "write", strerror(errno));
 	word_send(told_to, &end);
 	_exit(0);
 }
@@ -118,7 +118,7 @@ static void on_word(evutil_socket_t pipe, short what, void *arg)
 	const size_t written = end > 0 ? (size_t)end : 0;
 	void *at = written ? mmap(NULL, written, PROT_READ, MAP_PRIVATE, w->out, 0) : NULL;
 	if (at == MAP_FAILED) {
-		fault_set(&word.fault, FAULT_IO, "no memory");
+		fault_set(&word.fault, FAULT_IO, "%s: %s", "mmap", strerror(errno));
 		at = NULL;
 	}
 	watch.ended(watch.ctx, (struct span){ at, at ? written : 0 }, &word.fault);
@@ -133,9 +133,9 @@ struct worker *worker_start(struct event_base *base, const struct worker_watch *
 	struct worker *w = calloc(1, sizeof *w);
 	int ends[2] = { -1, -1 };
 	sigset_t all, was;
-	if (!w || pipe2(ends, O_CLOEXEC) < 0) {
+	if (pipe2(ends, O_CLOEXEC) < 0) {
+		fault_set(f, FAULT_IO, "%s: %s", "pipe", strerror(errno));
 		free(w);
-		fault_set(f, FAULT_IO, "no memory");
 		return NULL;
 	}
 	*w = (struct worker){ .watch = *watch, .pipe = ends[0] };
@@ -146,7 +146,7 @@ struct worker *worker_start(struct event_base *base, const struct worker_watch *
 	 * would tell the server to end itself */
 	sigfillset(&all);
 	sigprocmask(SIG_SETMASK, &all, &was);
-	w->pid = w->out >= 0 && w->heard && event_add(w->heard, NULL) == 0 ? fork() : -1;
+	w->pid = w->out >= 0 && event_add(w->heard, NULL) == 0 ? fork() : -1;
 	if (w->pid == 0) {
 		signal(SIGINT, SIG_IGN);       /* the server ends its children */
 		signal(SIGTERM, SIG_DFL);
@@ -158,8 +158,8 @@ struct worker *worker_start(struct event_base *base, const struct worker_watch *
 	close(ends[1]);
 	if (w->pid > 0)
 		return w;
+	fault_set(f, FAULT_IO, "%s: %s", "fork", strerror(errno));
 	worker_free(w);
-	fault_set(f, FAULT_IO, "no memory");
 	return NULL;
 }
 

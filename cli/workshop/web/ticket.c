@@ -144,12 +144,10 @@ void ticket_answer(struct web *w, struct evhttp_request *r, const char *ticket)
 	write_way(next, &page);
 	evhttp_add_header(head, "Content-Type", "text/html; charset=utf-8");
 	evhttp_add_header(head, "Cache-Control", "no-store");
-	if (body)
-		evbuffer_add(body, page.data, page.used);
+	evbuffer_add(body, page.data, page.used);
 	evhttp_send_reply(r, good ? 200 : 403, NULL, body);
 	buffer_clear(&page);
-	if (body)
-		evbuffer_free(body);
+	evbuffer_free(body);
 }
 
 bool ticket_use(const struct web *w, const char *ticket)

@@ -206,11 +206,10 @@ void answer_send(struct evhttp_request *r, struct visit *v, const struct fault *
 	evhttp_add_header(out, "Referrer-Policy", "same-origin");
 	evhttp_add_header(out, "Content-Security-Policy", POLICY);
 	/* evhttp would send a body even for HEAD. */
-	if (body && !*v->go && evhttp_request_get_command(r) != EVHTTP_REQ_HEAD)
+	if (!*v->go && evhttp_request_get_command(r) != EVHTTP_REQ_HEAD)
 		evbuffer_add(body, v->out.data, v->out.used);
 	evhttp_send_reply(r, (int)v->status, NULL, body);
-	if (body)
-		evbuffer_free(body);
+	evbuffer_free(body);
 	text_free_all();
 }
 
@@ -306,8 +305,6 @@ int answer_apart(struct evhttp_request *r, struct visit *v, const struct web_pag
 	struct evhttp_connection *c = evhttp_request_get_connection(r);
 	const evutil_socket_t fd = bufferevent_getfd(evhttp_connection_get_bufferevent(c));
 	const struct worker_watch watch = { page_work, NULL, on_written, wait };
-	if (!wait)
-		return fault_set(f, FAULT_IO, "no memory");
 	*wait = (struct waiting){ .visit = *v, .request = r, .page = page };
 	visit_aim(&wait->visit);
 	wait->visit.may_wait = true;
@@ -321,7 +318,6 @@ int answer_apart(struct evhttp_request *r, struct visit *v, const struct web_pag
 	evhttp_connection_set_closecb(c, on_left, wait);
 	/* evhttp does not listen to a browser that waits for its answer */
 	wait->gone = event_new(v->web->base, fd, EV_CLOSED, on_gone, wait);
-	if (wait->gone)
-		event_add(wait->gone, NULL);
+	event_add(wait->gone, NULL);
 	return 0;
 }

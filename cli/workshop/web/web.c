@@ -93,15 +93,13 @@ static void wait_for_end(struct web *w)
 			event_add(stop[i], NULL);
 	}
 	w->seen_ms = clock_steady_ms();
-	if (minute)
-		event_add(minute, &(struct timeval){ .tv_sec = 60 });
+	event_add(minute, &(struct timeval){ .tv_sec = 60 });
 	do {
 		event_base_loop(w->base, EVLOOP_ONCE);
 		guests_sweep(&w->here.guests);
 		tablets_sweep(w);
 	} while (!event_base_got_exit(w->base) && !event_base_got_break(w->base));
-	if (minute)
-		event_free(minute);
+	event_free(minute);
 	for (unsigned i = 0; i < 3; i++) {
 		if (stop[i])
 			event_free(stop[i]);
@@ -128,7 +126,7 @@ static int serve(struct web *w, const struct arguments *a, struct fault *f)
 	unsigned port = 0;
 	w->base = event_base_new();
 	if (!w->base)
-		return fault_set(f, FAULT_IO, "no memory");
+		return fault_set(f, FAULT_IO, "%s: %s", "epoll", strerror(errno));
 	if (given_number(a, "port", 1, 65535, &port, f) < 0)
 		return -1;
 	w->port = (uint16_t)port;
@@ -164,8 +162,6 @@ int web_run(const struct web_app *app, struct context *c, const struct arguments
 	    struct fault *f)
 {
 	struct web *w = calloc(1, sizeof *w);
-	if (!w)
-		return fault_set(f, FAULT_IO, "no memory");
 	w->app = app;
 	w->c = c;
 	web_read_node(w);

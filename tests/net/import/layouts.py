@@ -248,7 +248,8 @@ def options(lines):
 
 
 def needs_answer(question):
-    return question['state'] == 'open' or (question['state'], question['key']) == ('optional', 'price')
+    state = question['state']
+    return state == 'open' or (state, question['key']) == ('optional', 'price')
 
 
 def settle(layout, path):

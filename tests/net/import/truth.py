@@ -132,10 +132,11 @@ def write_workbook(path, sheets):
             f'<Relationship Id="s{i}" Target="worksheets/s{i}.xml"/>' for i in range(len(sheets)))
             + '</Relationships>')
         for i, rows in enumerate(sheets.values()):
-            book.writestr(f'xl/worksheets/s{i}.xml', '<worksheet><sheetData>' + ''.join(
+            data = ''.join(
                 '<row>' + ''.join(f'<c t="inlineStr"><is><t>{escape(cell)}</t></is></c>'
                                   for cell in row) + '</row>' for row in rows)
-                + '</sheetData></worksheet>')
+            book.writestr(f'xl/worksheets/s{i}.xml',
+                          f'<worksheet><sheetData>{data}</sheetData></worksheet>')
 
 
 def write_files(dice, number, sheets, layout):

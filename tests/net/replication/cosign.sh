@@ -149,10 +149,11 @@ root3=$(sha "01$ab$c")
 root4=$(sha "01$ab$(sha "01$c$d")")
 case $root3 in 36642e73c2540ab121e3*e6c021ec1) ;; *) fail "root $root3" ;; esac
 unhex "302e020100300506032b657004220420$SEED_LOG" >"$WORK/key.der"
-# note SIZE ROOT [KEY]: the checkpoint of that log
+# note SIZE ROOT [KEY]: the checkpoint of that log, with the line $EXTENSION if that is set
 note() {
 	local signature
 	printf '%s\n%s\n%s\n' "$LOG" "$1" "$(b64 "$2")" >"$WORK/text"
+	[ -z "${EXTENSION-}" ] || echo "$EXTENSION" >>"$WORK/text"
 	signature=$(openssl pkeyutl -sign -rawin -keyform DER -inkey "${3:-$WORK/key.der}" \
 		-in "$WORK/text" | od -An -v -tx1 | tr -d ' \n')
 	cat "$WORK/text"
@@ -217,9 +218,26 @@ expect 409 "$WORK/again" "going back"
 [ "$(cat "$WORK/body")" = 4 ] || fail "409 says $(cat "$WORK/body")"
 [ "$(code "$url/add-checkpoint")" = 405 ] || fail "GET of add-checkpoint"
 [ "$(code -X POST -d x "$url/$hash/checkpoint")" = 405 ] || fail "POST of a checkpoint"
-head -c 70000 /dev/zero >"$WORK/large"
+head -c 110000 /dev/zero >"$WORK/large"
 case "$(code --data-binary @"$WORK/large" "$url/add-checkpoint")" in 413 | 400 | 000) ;;
-*) fail "a body of 70,000 bytes is taken" ;; esac
+*) fail "a body of 110,000 bytes is taken" ;; esac
+
+say "a cosignature is one of the submitted text, also beside 15 signatures of post-quantum size"
+EXTENSION=another note 4 "$root4" >"$WORK/note"
+for i in {1..15}; do
+	printf '— witness.example/%s %s\n' "$i" "$(head -c 2432 /dev/zero | base64 -w0)"
+done >>"$WORK/note"
+request extended 4
+expect 200 "$WORK/extended" "the same tree with another line"
+line=$(cut -d' ' -f3 "$WORK/body" | base64 -d | od -An -v -tx1 | tr -d ' \n')
+unhex "${line:24}" >"$WORK/signature"
+{ printf 'cosignature/v1\ntime %d\n' "0x${line:8:16}" && cat "$WORK/text"; } >"$WORK/cosigned"
+{
+	unhex 302a300506032b6570032100
+	awk '$1 == "cosign-key" { print $2 }' "$WORK/lille/request" | base64 -d | tail -c 32
+} >"$WORK/lille.der"
+openssl pkeyutl -verify -rawin -pubin -keyform DER -inkey "$WORK/lille.der" -in "$WORK/cosigned" \
+	-sigfile "$WORK/signature" >/dev/null || fail "the cosignature is of another text"
 
 say "the checkpoint is served with both lines, also after a restart"
 curl -s "$url/$hash/checkpoint" >"$WORK/checkpoint"

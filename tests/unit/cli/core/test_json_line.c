@@ -30,7 +30,7 @@ static void writes_what_jansson_writes(void **state)
 	json_t *j = every_kind_of_value();
 	char *expected = json_dumps(j, JSON_COMPACT);
 	FILE *out = open_memstream(&ours, &size);
-	assert_int_equal(json_scratch_begin(), 0);
+	json_scratch_begin();
 	assert_int_equal(json_line_write(every_kind_of_value(), out), 0);
 	json_scratch_end();
 	assert_int_equal(json_line_write(NULL, out), -1);

@@ -37,13 +37,12 @@ static void open_list(struct waiting *r, bool write)
 
 static struct waiting_item *add(struct waiting *r, uint32_t number, unsigned line)
 {
-	struct fault f;
 	struct waiting_item like = {
 		.line = line, .file = (char *)"/bench/a.log", .format = (char *)"nwipe",
 		.what = (char *)"erasure", .why = (char *)"no device", .at_ms = 1772442251000,
 	};
 	memcpy(like.hash.b, &number, sizeof number);
-	return waiting_add(r, &like, &f);
+	return waiting_add(r, &like);
 }
 
 static void test_kept(void **state)
@@ -58,7 +57,7 @@ static void test_kept(void **state)
 	assert_int_equal(add(&r, 1, 0)->number, 1);
 	assert_int_equal(r.count, 2);
 	assert_int_equal(waiting_save(&r, &f), 0);
-	assert_int_equal(waiting_dismiss(&r.item[1], "duplicate", &f), 0);
+	waiting_dismiss(&r.item[1], "duplicate");
 	assert_int_equal(waiting_save(&r, &f), 0);
 	waiting_close(&r);
 
@@ -135,7 +134,7 @@ static void test_any_name(void **state)
 	};
 	(void)state;
 	open_list(&r, true);
-	assert_non_null(waiting_add(&r, &like, &f));
+	assert_non_null(waiting_add(&r, &like));
 	assert_int_equal(waiting_save(&r, &f), 0);
 	waiting_close(&r);
 	open_list(&r, false);

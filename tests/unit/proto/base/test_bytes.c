@@ -228,8 +228,8 @@ static void base64_is_strict(void **state)
 {
 	(void)state;
 	static const char *const bad[] = {
-		"Z", "Zg", "Zg=", "Zg===", "Z===", "====", "=", "Zg==Zg==", "Zm9v\n", "Zm9 ",
-		"Zh==", "Zm9=", "Zm-_", "Z=g=", "\xc3\xa9g=",
+		"Z",      "Zg",   "Zg=",  "Zg===", "Z===", "====", "=",          "Zg==Zg==",
+		"Zm9v\n", "Zm9 ", "Zh==", "Zm9=",  "Zm-_", "Z=g=", "\xc3\xa9g=", "\xc3\xa9\xc3\xa9",
 	};
 	for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
 		char back[16];

@@ -18,7 +18,7 @@ static void an_array_grows(void **state)
 
 	(void)state;
 	for (unsigned count = 0; count < MANY; count++) {
-		assert_true(ARRAY_MORE(number, count, room));
+		ARRAY_MORE(number, count, room);
 		assert_true(count < room);
 		number[count] = count;
 	}
@@ -36,7 +36,7 @@ static void items_are_found_by_hash(void **state)
 	(void)state;
 	assert_int_equal(hashtable_find(&h, hash_number(1)), HASHTABLE_END);
 	for (unsigned n = 0; n < 3 * MANY; n++)
-		assert_int_equal(hashtable_add(&h, hash_number(n % MANY)), 0);
+		hashtable_add(&h, hash_number(n % MANY));
 	for (unsigned key = 0; key < MANY; key++) {
 		i = hashtable_find(&h, hash_number(key));
 		assert_int_equal(i, 2 * MANY + key);
@@ -51,7 +51,7 @@ static void items_are_found_by_hash(void **state)
 	assert_int_equal(hashtable_find(&h, hash_number(10)), 10);
 	hashtable_cut(&h, 0);
 	assert_int_equal(hashtable_find(&h, hash_number(9)), HASHTABLE_END);
-	assert_int_equal(hashtable_add(&h, hash_number(9)), 0);
+	hashtable_add(&h, hash_number(9));
 	assert_int_equal(hashtable_find(&h, hash_number(9)), 0);
 	hashtable_clear(&h);
 }

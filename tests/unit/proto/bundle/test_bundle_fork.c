@@ -195,7 +195,7 @@ static void answers_about_a_forked_log_add_up(void **state)
 	tell(t, t->a.member.origin, 1);
 	open_without(t, 1, &opened[0]);
 	open_without(t, 3, &opened[1]);
-	assert_int_equal(bundle_join(&j, &q, &f), 0);
+	bundle_join(&j, &q);
 	buffer_reset(&t->told);
 	pack(&j.bundle, &t->told);
 	if (bundle_open(&b, SPAN(t->told), authority(t), &f))

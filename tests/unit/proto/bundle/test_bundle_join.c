@@ -106,7 +106,7 @@ static void join(struct net *t, struct joined_bundle *j, struct opened_bundle *o
 	struct buffer b;
 	struct fault f;
 
-	assert_int_equal(0, bundle_join(j, &q, &f));
+	bundle_join(j, &q);
 	buffer_init(&b, BUNDLE_BYTES_MAX);
 	pack(&j->bundle, &b);
 	if (bundle_open(out, SPAN(b), t->n.authority.member.key.key, &f))
@@ -254,7 +254,7 @@ static void a_hub_with_the_other_history_is_not_accused(void **state)
 		{ .bundle = &t->opened[0] }, { .bundle = &t->opened[1], .hub = "hub-a" },
 	};
 	const struct join_question q = { part, 2, (char *const[]){ SERIAL }, 1, NULL, 0 };
-	assert_int_equal(0, bundle_join(&j, &q, &(struct fault){ 0 }));
+	bundle_join(&j, &q);
 	assert_null(j.left_out[1]);
 	joined_clear(&j);
 }

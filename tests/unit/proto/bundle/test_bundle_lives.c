@@ -305,14 +305,13 @@ static void ask(struct draw *d, uint64_t number)
 	const bool behind = below(&d->rng, 4) == 0;   /* it has not heard of all yet */
 	struct joined_bundle j;
 	struct buffer b, whole;
-	struct fault f;
 	for (unsigned i = 0; i < WORKSHOPS; i++)
 		all.size[i] = ram_log_size(&d->shop[i].log);
 	all.size[0] -= below(&d->rng, all.size[0] + 1) / 2;
 	make_answers(d, &all, q.count, honest, behind, opened);
 	for (unsigned i = 0; i < q.count; i++)
 		part[i] = (struct join_part){ .bundle = &opened[i], .hub = hub[i] };
-	assert_int_equal(0, bundle_join(&j, &q, &f));
+	bundle_join(&j, &q);
 	buffer_init(&b, BUNDLE_BYTES_MAX);
 	pack(&j.bundle, &b);
 	check(d, number, &q, &j, SPAN(b));

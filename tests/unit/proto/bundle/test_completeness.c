@@ -80,7 +80,7 @@ static struct completeness check(struct net *t)
 	test_bundle(&t->network, (struct test_member *[]){ &t->alpha }, 1, &bytes);
 	attestations_attach(SPAN(t->text), &bytes);
 	assert_int_equal(bundle_open(&b, SPAN(bytes), t->network.authority.member.key.key, &f), 0);
-	assert_int_equal(completeness_read(&c, &b, &claim, &f), 0);
+	completeness_read(&c, &b, &claim);
 	const struct completeness result = c;
 	completeness_clear(&c);
 	bundle_clear(&b);

@@ -48,7 +48,7 @@ static void expect_groups(struct sample *s, const char *expected)
 	const struct groups *g = &s->groups;
 	unsigned devices = 0;
 	groups_clear(&s->groups);
-	assert_int_equal(groups_find(s->entry, s->count, &s->groups), 0);
+	groups_find(s->entry, s->count, &s->groups);
 	for (size_t i = 0; i < g->member_count; devices++) {
 		for (const size_t end = group_end(g, i); i < end; i++) {
 			assert_int_equal(g->member[i].group, devices);

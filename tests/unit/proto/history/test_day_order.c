@@ -118,7 +118,7 @@ static void describe(const struct day *d, unsigned hour, char out[64])
 		add_event(&h, i, FIRST_MS + i * DAY_MS + 12 * HOUR_MS, "lac");
 	add_day(&h, d, hour, false);
 	add_day(&h, d, hour, true);
-	assert_int_equal(history_compute(&h), 0);
+	history_compute(&h);
 	const struct life *l = h.lives.life;
 	snprintf(out, 64, "%s %s %s, %u alarms", life_state_name(l->state),
 		 data_state_name(l->data), data_state_name(donor_data(&h.parts, l, 0)),

@@ -29,7 +29,7 @@ static Trac__Event *make_event(struct history *h, const char *kind, const char *
 	Trac__Event *e = event_open((struct span){ b.data, b.used }, &f);
 	buffer_clear(&b);
 	assert_non_null(e);
-	assert_int_equal(history_own(h, e), 0);
+	history_own(h, e);
 	return e;
 }
 
@@ -38,12 +38,12 @@ static void add(struct history *h, const Trac__Event *e, unsigned epoch, uint64_
 	const struct life_input input = {
 		.event = e, .author = "envie", .epoch = epoch, .index = index, .valid = true
 	};
-	assert_int_equal(history_add(h, &input), 0);
+	history_add(h, &input);
 }
 
 static enum life_state compute_state(struct history *h)
 {
-	assert_int_equal(history_compute(h), 0);
+	history_compute(h);
 	assert_int_equal(h->lives.count, 1);
 	return h->lives.life->state;
 }
@@ -73,7 +73,7 @@ static void a_pending_event_follows_every_epoch(void **state)
 	(void)state;
 	lend(&h, 3);
 	const Trac__Event *e = make_event(&h, "returned", RETURN);
-	assert_int_equal(history_add_pending(&h, e, "envie", 0), 0);
+	history_add_pending(&h, e, "envie", 0);
 	assert_int_equal(compute_state(&h), STATE_RETURNED);
 	history_clear(&h);
 }
@@ -87,12 +87,12 @@ static void authors_are_copied(void **state)
 	const Trac__Event *e = make_event(&h, "received", RECEIVED);
 	for (unsigned i = 0; i < 2 * AUTHORS; i++) {
 		snprintf(name, sizeof name, "workshop-%u", i / 2);
-		assert_int_equal(history_add_pending(&h, e, name, i), 0);
+		history_add_pending(&h, e, name, i);
 	}
 	assert_string_equal(h.input[1].author, "workshop-0");
 	assert_string_equal(h.input[2].author, "workshop-1");
 	history_clear(&h);
-	assert_int_equal(history_compute(&h), 0);
+	history_compute(&h);
 	assert_int_equal(h.lives.count + h.lives.other_count, 0);
 }
 
@@ -106,7 +106,7 @@ static void rewinding_keeps_later_corrections(void **state)
 	story_correct(s, "envie", declared);
 	struct history h = history_of(s->input, s->count);
 	assert_int_equal(h.lives.life->state, STATE_DISTRIBUTED);
-	assert_int_equal(history_rewind(&h, &h.input[given]), 0);
+	history_rewind(&h, &h.input[given]);
 	assert_int_equal(h.count, s->count - 1);
 	assert_int_equal(h.lives.life->state, STATE_IN_WORK);
 	history_clear(&h);
@@ -129,14 +129,14 @@ static void a_bundle_describes_its_entries(void **state)
 		{ .author = &hub, .index = 1, .counts = true, .bytes = bytes },
 	};
 	const struct opened_bundle bundle = { .entry = entry, .count = 3 };
-	assert_int_equal(history_add_bundle(&h, &bundle, NULL), 0);
+	history_add_bundle(&h, &bundle, NULL);
 	assert_int_equal(h.count, 2);
 	assert_true(h.input[0].epoch == 2 && h.input[0].index == 7 && !h.input[0].valid);
 	assert_true(h.input[1].epoch == 3 && h.input[1].valid && h.input[1].is_by_hub);
 	assert_int_equal(compute_state(&h), STATE_RECEIVED);
 
 	Trac__Event *decoded[] = { NULL, NULL, make_event(&h, "made_available", LOAN) };
-	assert_int_equal(history_add_bundle(&chosen, &bundle, decoded), 0);
+	history_add_bundle(&chosen, &bundle, decoded);
 	assert_int_equal(chosen.count, 1);
 	assert_int_equal(compute_state(&chosen), STATE_DISTRIBUTED);
 	history_clear(&chosen);

@@ -224,8 +224,8 @@ static void refusals_say_what_is_accepted(void **state)
 	refuse("identified", "memory_bytes", "8 XB", "KiB");
 	refuse("identified", "memory_bytes", "8", "as 8 GB");
 	refuse("identified", "memory_bytes", "99999999999 TB", "memory_bytes");
-	refuse("cost_recorded", "amount_cents", "12.345", "cents (1234)");
-	refuse("cost_recorded", "amount_cents", "12.", "cents (1234)");
+	refuse("cost_recorded", "amount_cents", "12.345", "amount in euros");
+	refuse("cost_recorded", "amount_cents", "12.", "amount in euros");
 	refuse("cost_recorded", "tax_included", "perhaps", "yes or no");
 	refuse("corrected", "target", "0011", "32 hexadecimal digits");
 	refuse("corrected", "target", "5CG8123ABC", "such as atelier-a/12");

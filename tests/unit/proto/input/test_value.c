@@ -89,8 +89,8 @@ static void two_readings_are_refused(void **state)
 {
 	(void)state;
 	no_number("price_cents", "1 500", "cents or euros");
-	no_number("price_cents", "12.345", "cents (1234)");
-	no_number("price_cents", "15 $", "cents (1234)");
+	no_number("price_cents", "12.345", "amount in euros");
+	no_number("price_cents", "15 $", "amount in euros");
 	no_number("weight_grams", "1.234 kg", "whole number 1234,");
 	no_number("weight_grams", "1.234 kg", "decimal number 1.234,");
 	no_number("count", "1,5", "whole number");

@@ -196,12 +196,12 @@ static void memory_is_bounded(void **state)
 	assert_non_null(bytes);
 	for (size_t i = 0; i < size; i += 2)
 		bytes[i] = 0x32;
-	assert_refused((struct span){ bytes, size }, UNPACK_STRICT, "memory");
+	assert_refused((struct span){ bytes, size }, UNPACK_STRICT, "more than the limit");
 	/* unknown fields would, too */
 	size -= size % 3;
 	for (size_t i = 0; i < size; i += 3)
 		memcpy(bytes + i, "\x9a\x06", 3);         /* field 99 */
-	assert_refused((struct span){ bytes, size }, UNPACK_KEEP_UNKNOWN, "memory");
+	assert_refused((struct span){ bytes, size }, UNPACK_KEEP_UNKNOWN, "more than the limit");
 	free(bytes);
 }
 

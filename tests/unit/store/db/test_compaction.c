@@ -97,7 +97,7 @@ static void assert_is_copy(struct store *s, const char *path)
 	struct fault f;
 	struct pages *p = pages_open(path, PAGES_NEWEST, &f);
 	assert_non_null(p);
-	assert_int_equal(pages_check(p, &sum, &f), 0);
+	pages_check(p, &sum);
 	assert_int_equal(sum.bad + sum.free + sum.lost, 0);
 	assert_int_equal(p->count, p->last + 1);
 	assert_null(memmem(p->data, p->size, SECRET, strlen(SECRET)));

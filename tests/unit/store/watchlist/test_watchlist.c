@@ -125,10 +125,10 @@ static char *stored(void)
 	buffer_init(&b, 1 << 20);
 	/* test_recount.c checks the suspects, which lives_watch() does not list. */
 	for (int k = 1; k < WATCH_SUSPECT; k++) {
-		bool cut, failed;
+		bool cut;
 		struct watch_seed *seed;
-		unsigned count = watch_seeds(t, (enum watch_kind)k, 1000, &seed, &cut, &failed);
-		assert_false(cut || failed);
+		unsigned count = watch_seeds(t, (enum watch_kind)k, 1000, &seed, &cut);
+		assert_false(cut);
 		assert_int_equal(count, watch_count(t, (enum watch_kind)k, ""));
 		for (unsigned i = 0; i < count; i++)
 			write_format(&b, "%s %u/%u\n", watch_name((enum watch_kind)k),
@@ -364,7 +364,7 @@ static void add_large_device(void)
 	walk_begin(&w, t, TABLE_DEVICES, (struct span){ &prefix, 1 });
 	assert_true(walk_next(&w, &key, &value) && watches_read(&all, value));
 	walk_end(&w);
-	assert_int_equal(watches_add(&large, WATCH_LARGE, START_MS, it.at[0]), 0);
+	watches_add(&large, WATCH_LARGE, START_MS, it.at[0]);
 	watches_replace(t, &(struct watches){ 0 }, &large);
 	assert_true(watches_read(&all, watches_span(&large)));
 	txn_put(t, TABLE_DEVICES, (struct span){ device, sizeof device }, watches_span(&all));
