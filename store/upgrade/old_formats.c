@@ -226,7 +226,7 @@ static int import_line(const struct old_format *format, struct old_import *x, st
 	const bool is_whole = !zero
 			      || (format->line_pattern
 				  && fnmatch(format->line_pattern, text, FNM_EXTMATCH) == 0);
-	const int rc = is_whole ? format->line(x, text) : 1;
+	const int rc = is_whole && *text ? format->line(x, text) : 1;
 	x->is_damaged |= zero || rc == 0;
 	free(text);
 	return rc < 0 ? -1 : 0;
