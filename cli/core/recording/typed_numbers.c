@@ -12,10 +12,13 @@
 
 /* --- numbers of another device --- */
 
+/* Every version of a disputed device is that device. */
 static bool is_named_by(const struct life *l, const Trac__Event *e)
 {
 	for (size_t i = 0; i < e->n_device; i++) {
-		if (life_is_meant(l, e->device[i]->value))
+		char value[TEXT_MAX + 1];
+		ident_query(e->device[i]->value, value);
+		if (life_bears(l, value) || life_is_meant(l, e->device[i]->value))
 			return true;
 	}
 	return false;

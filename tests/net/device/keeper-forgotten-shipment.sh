@@ -77,4 +77,13 @@ tell alpha 5CG8205AAA 03 data_erased medium.type=hdd level=clear technique=overw
 tell beta 5CG8205AAA 05 received origin=network
 settle
 says "Storage: erased on 2026-03-03, not verified" trac beta show 5CG8205AAA
+
+say "a disk in a disputed version is not in another device"
+arrive alpha 5CG8206AAA 02
+settle
+tell beta 5CG8206AAA 05 received origin=network
+wipe beta 5CG8206AAA 06 success
+assert_json '[.warnings[].code] | index("foreign_disk") | not' trac beta record wiped 5CG8206AAA \
+	medium.serial=WD5CG8206AAA medium.type=hdd technique=overwrite tool=nwipe verification=full \
+	verification_result=success result=success date=2026-03-07 --json
 check_all
