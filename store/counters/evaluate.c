@@ -70,10 +70,18 @@ static struct figure_sum *create_sum(const struct evaluation *e, const struct in
 void coverage_read_member(struct txn *t, const char *member, unsigned first_month,
 			  unsigned last_month, struct backlog *out)
 {
+	const size_t size = strlen(member);
 	struct contribution c;
 	struct cell_walk w;
+	struct span key, value;
 	cell_walk_begin(&w, t, NULL, COUNT_COVERAGE, first_month);
-	while (next_cell(&w, last_month, &c)) {
+	while (cell_walk_next(&w, &key, &value)) {
+		/* Most cells are of other members, and are not worth decoding. */
+		if (key.size < CELL_FIXED + size || memcmp(key.data + CELL_FIXED, member, size) != 0
+		    || !cell_read(key, value, &c))
+			continue;
+		if (last_month && c.month > last_month)
+			break;
 		if (c.detail != COVERAGE_DESTINATION && !strcmp(c.structure, member))
 			backlog_add_cell(out, &c);
 	}
