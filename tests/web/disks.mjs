@@ -162,9 +162,10 @@ const HISTORIES = [
 		await fit(11, [IN, "d'occasion"])
 		await wipe(12, "réussi", [WHICH, "monté le"])
 	}],
-	["sheet with a wipe and a changed SSD", 0, "erased", () => {
+	["sheet with a wipe and a changed SSD", 1, "erased", () => {
 		const map = join(tmpdir(), "map")
-		writeFileSync(map, "kind=history\ndonor_type=company\n")
+		writeFileSync(map, "kind=history\ndonor_type=company\nSSD changé -> -\n")
+		answers++
 		importFile("suivi.csv", "N° de série;Marque;Type;Date d'arrivée;Effacé;Date d'effacement;SSD changé\n" +
 			`${pc};HP;Portable;10/03/2026;oui;11/03/2026;oui\n`, "--map", map)
 	}],

@@ -71,7 +71,7 @@ size=$(field alpha own_size)
 signed() { is 200 "$url/d/$label" && grep -q 'sont signés' "$WORK/page"; }
 wait_for 20 "all is signed" signed
 says "Reconditionné en janvier $year, "
-says "Collecté <small>2"
+says "Reçu <small>2"
 says 'Core i5-8350U'
 says 'Haute-Garonne (31)'
 says 'Ordinateur portable HP EliteBook 840'

@@ -36,7 +36,7 @@ if [ "$mode" != --record ] && [ -z "$(budget_of record)" ]; then
 fi
 
 # Counts the instructions for handling messages, for commits, and for writing the index. Each entry
-# to one of these functions toggles the counting, so none of them may call another.
+# to one of these functions toggles the counting, so one that another calls is left out.
 COUNTED=(on_readable on_commit on_late on_flush derive_destroy)
 
 # For start, whose first argument is the usual tracd.
@@ -106,9 +106,9 @@ count_trac trac-record 1 record received 5CG8100001 type=laptop maker=HP donor_t
 count_trac trac-record-stream $((DEVICES * 2)) record - <"$WORK/stream"
 count_trac trac-import-logs $DEVICES import "$WORK/logs"
 
-# Otherwise the first status after the restart would count these events.
-exits 0 trac member indicators --member member
 stop member
+# The first status after the restart may evaluate these events, which is no part of a lookup.
+COUNTED+=(indicators_start_evaluation)
 start member under_callgrind
 wait_for 90 "the workshop asks the hub" shows member "$serial"
 "$client" process $SEED $EVENTS $LOOKUPS "$BIN/trac" --home "$WORK/member" show >/dev/null
