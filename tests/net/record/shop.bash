@@ -26,8 +26,8 @@ ready() { arrive "$1" 1 -q && wipe "$1" 2 -q && rec tested "$1" 3 failed=0 -q &&
 HOUSEHOLD=(recipient_type=final_user public=low_income department=31)
 give() { rec given "$1" "$2" "${HOUSEHOLD[@]}" "${@:3}"; }
 new_request() {
-	trac shop requests add device_type=laptop public=low_income "person=$1" "date=$(day 1)" --json |
-		jq -r .request
+	trac shop requests add device_type=laptop public=low_income "person=$1" "date=$(day 1)" \
+		confirm=repeated --json | jq -r .request
 }
 
 counts() { assert_json "[.figures[].numerator] | add == $2" trac shop indicators "$1" --json; }

@@ -33,9 +33,11 @@ request_is alpha Grey '.requested[:10] == "2025-03-04"'
 
 say "one file number has several requests, and a changed row updates its request"
 titles='N° dossier;Nom;Matériel;Date;Urgence;Situation;Tél;Statut'
-list "$titles" '114;Tom Petit;Tablette;03/02/2025;Moyenne;RSA;06 11 22 33 44;' \
+list "$titles" '114;Tom Petit;Tablette;03/02/2025;;RSA;;'
+refused 65 'public is "RSA"' import
+list "$titles" '114;Tom Petit;Tablette;03/02/2025;Moyenne;;06 11 22 33 44;' \
 	'114;Eve Petit;Smartphone;03/02/2025;;;;' '115;Ali Vert;Tablette;03/02/2025;;;;Annulée'
-says "cannot be read in column Situation: 1" import
+says "cannot be read in column Urgence: 1" import
 assert_json '[.recorded, .updated, .repeated, .skipped] == [0, 0, 2, 1]' counts
 tom=$(trac alpha requests "Tom Petit" --json | jq -r '.requests[0].request')
 list "$titles" '114;Eve Petit;Smartphone;03/02/2025;;;;' '114;Tom Petit;Portable;03/02/2025;x;;;'
