@@ -85,7 +85,7 @@ deb: packages-deb
 	@cp -r conf/debian $(DEB)
 	@sed -i '1s/) [A-Za-z]*/$(STAMP)$(FOR)) unstable/' $(DEB)/debian/changelog
 	@ln -s ../.. $(DEB)/build
-	@cd $(DEB) && env -u MAKEFLAGS -u BUILD \
+	@cd $(DEB) && env -u MAKEFLAGS -u BUILD GCC='$(GCC)' \
 		DEB_BUILD_OPTIONS=noautodbgsym dpkg-buildpackage --build=binary --no-sign \
 		--no-pre-clean $(ARCH:%=--host-arch=%) \
 		$(if $(filter-out file,$(origin ICONS) $(origin FONT)),--no-check-builddeps)

@@ -38,6 +38,14 @@ compiler_cache() {
 	echo "$directory"
 }
 
+# compiler_home COMPILER: prints the directory in which that GCC is installed. Debian 12 and 13 have
+# no GCC 16, so their machines borrow this directory, as /opt/gcc.
+compiler_home() {
+	local internal
+	internal=$("$1" -print-file-name=) || fail "this build needs GCC 16 as $1"
+	realpath "$internal/../../../.."
+}
+
 # machine NAME SUITE: copies the image to $WORK/NAME
 machine() {
 	mkdir "$WORK/$1"

@@ -4,24 +4,22 @@ required = $(shell awk '$$1 == "$(1)" { print $$2 }' conf/packages.tsv)
 BUILD_PACKAGES := $(call required,build) $(if $(CORE),,$(call required,workshop))
 DEMO_PACKAGES = $(call required,demo)
 CHECK_PACKAGES = $(DEMO_PACKAGES) $(call required,check)
-CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang shellcheck systemd mandoc binutils time \
+CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang-19 shellcheck systemd mandoc time \
 	openssh-server fonts-dejavu-core zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell postgresql \
 	iproute2 nftables firefox-esr git strace qpdf \
 	python3-markdown-it dosfstools fusefat exfatprogs exfat-fuse btrfs-progs fuse3 valgrind \
-	$(PROMTOOL_PACKAGE) $(NPM_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES)
+	$(PROMTOOL_PACKAGE) $(BENCH_TOOL_PACKAGES) $(LINT_PACKAGES)
 # tests/net/import/inbox-tools.sh unpacks Debian's inventory agents, which need these Perl modules
 BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-require-perl \
 	libfile-which-perl libxml-treepp-perl libxml-simple-perl libtext-template-perl \
 	libproc-daemon-perl libhttp-daemon-perl libyaml-tiny-perl libparse-edid-perl
 # version 19 is the one that both Debian 12 and 13 have
 LINT_PACKAGES = clang-format-19 clang-tidy-19 flake8 eslint
-# for the browser tests; Debian's Node.js is installed only if the machine has no other
-NPM_PACKAGE = $(if $(shell command -v npm),,npm)
 # Debian 12 has promtool only in the package of the server
 PROMTOOL_PACKAGE = $(if $(shell grep -s '^12' /etc/debian_version),prometheus,promtool)
 SCREENSHOT_PACKAGES = pngquant
-FUZZ_PACKAGES = clang libclang-rt-dev
+FUZZ_PACKAGES = clang-19 libclang-rt-19-dev
 COVERAGE_PACKAGES = gcovr
 DEB_PACKAGES = build-essential debhelper
 DIST_PACKAGES = patchelf xz-utils libzbar0
@@ -35,7 +33,7 @@ DEB_PACKAGES += crossbuild-essential-$(ARCH)
 endif
 REPO_PACKAGES = systemd-container mmdebstrap apt-utils gnupg
 INSTALLED_PACKAGES = $(REPO_PACKAGES) iproute2 lintian python3 curl podman buildah runc \
-	chromium chromium-headless-shell $(NPM_PACKAGE)
+	chromium chromium-headless-shell
 BENCH_PACKAGES = postgresql iproute2 procps
 
 # The defaults are Debian's paths. The icons and FONT are compiled in; PDF files use the two other

@@ -20,7 +20,6 @@ look_up() {
 # shellcheck disable=SC2086  # CC and CPPFLAGS may have several words
 find_requirement() {
 	case $kind in
-	compiler) what="the C compiler ${CC:-$name}" && ${CC:-$name} --version ;;
 	program) what="the program $name" && has "$name" ;;
 	pkg-config) what="the library $name" && "${PKG_CONFIG:-pkg-config}" --exists "$name" ;;
 	header) what="the header $name" && echo "#include <$name>" | ${CC:-gcc} ${CPPFLAGS:-} -E - ;;

@@ -6,7 +6,6 @@
 #include "tests/fixed_clock.h"
 
 #include <dlfcn.h>
-#include <stdbool.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
@@ -22,11 +21,11 @@
 #define WEAK __attribute__((weak))
 
 /* The C library reads the monotonic clock without a system call, and browsers read it often. */
-static __typeof__(clock_gettime) *library_clock;
+static typeof(clock_gettime) *library_clock;
 
 __attribute__((constructor)) static void find_library_clock(void)
 {
-	library_clock = (__typeof__(clock_gettime) *)dlsym(RTLD_NEXT, "clock_gettime");
+	library_clock = (typeof(clock_gettime) *)dlsym(RTLD_NEXT, "clock_gettime");
 }
 
 int fixed_clock_read(clockid_t id, struct timespec *t)
@@ -87,8 +86,8 @@ static const struct timespec *to_real(const struct timespec *times, struct times
 
 /* Declares `next` as the C library's function of that name. */
 #define NEXT(name) \
-	static __typeof__(name) *next; \
-	next = next ? next : (__typeof__(name) *)dlsym(RTLD_NEXT, #name)
+	static typeof(name) *next; \
+	next = next ? next : (typeof(name) *)dlsym(RTLD_NEXT, #name)
 
 #define STAT(name, parameters, arguments) \
 	WEAK int name parameters \

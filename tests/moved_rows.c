@@ -4,7 +4,6 @@
  * each row that is borrowed for too long.
  */
 #include <lmdb.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,8 +16,8 @@ struct copy {
 	unsigned char byte[];
 };
 
-static _Thread_local MDB_txn *writer;
-static _Thread_local struct copy *lent[TABLES_MAX];
+static thread_local MDB_txn *writer;
+static thread_local struct copy *lent[TABLES_MAX];
 
 static void lend(MDB_txn *t, MDB_dbi table, MDB_val *v)
 {
@@ -50,7 +49,7 @@ static void end(MDB_txn *t)
 
 /* NOLINTBEGIN(*-reserved-identifier,cert-dcl*): the linker gives these names */
 #define WRAP(name, ...) \
-	__typeof__(name) __real_##name, __wrap_##name; int __wrap_##name(__VA_ARGS__)
+	typeof(name) __real_##name, __wrap_##name; int __wrap_##name(__VA_ARGS__)
 
 WRAP(mdb_txn_begin, MDB_env *env, MDB_txn *parent, unsigned flags, MDB_txn **t)
 {
@@ -66,7 +65,7 @@ WRAP(mdb_txn_commit, MDB_txn *t)
 	return __real_mdb_txn_commit(t);
 }
 
-__typeof__(mdb_txn_abort) __real_mdb_txn_abort, __wrap_mdb_txn_abort;
+typeof(mdb_txn_abort) __real_mdb_txn_abort, __wrap_mdb_txn_abort;
 void __wrap_mdb_txn_abort(MDB_txn *t)
 {
 	end(t);

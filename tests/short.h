@@ -2,8 +2,6 @@
 #ifndef TRAC_TESTS_SHORT_H
 #define TRAC_TESTS_SHORT_H
 
-#include <stdbool.h>
-
 extern bool is_short_run;
 
 #endif

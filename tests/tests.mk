@@ -160,7 +160,7 @@ TIME = 600
 SEARCH = $(BUILD)/search
 fuzz:
 	@$(PACKAGES) $(BUILD_PACKAGES) $(FUZZ_PACKAGES)
-	@$(MAKE) $(JOBS) BUILD=$(SEARCH) CC='$(CCACHE)clang' \
+	@$(MAKE) $(JOBS) BUILD=$(SEARCH) CC='$(CCACHE)clang-19' \
 		SANITIZE=address,undefined,fuzzer-no-link $(TARGETS:%=$(SEARCH)/fuzz/fuzz_%)
 	@tests/fuzz/search.sh $(SEARCH) '$(TIME)' $(TARGETS)
 
@@ -210,7 +210,7 @@ nemesis: packages-check-all all
 $(BUILD)/soak/faulty.so: tests/soak/faulty.c
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) -D_GNU_SOURCE -std=c11 -g -O2 $(WARNINGS) -fPIC -shared -o $@ $<
+	$(Q)$(CC) -D_GNU_SOURCE -std=c23 -g -O2 $(WARNINGS) -fPIC -shared -o $@ $<
 
 soak: all $(BUILD)/soak/faulty.so
 	@tests/soak/run.sh $(BUILD) $(MINUTES)
@@ -234,7 +234,7 @@ soak-private: all $(BUILD)/liar/tracd
 CLANG_SRC = $(wildcard proto/*/*.c store/*/*.c daemon/*.c daemon/*/*.c cli/*.c cli/*/*.c \
 	cli/*/*/*.c tests/*/*.c)
 check-clang: $(GEN_H)
-	@clang -fsyntax-only $(CPPFLAGS) $(ALL_TARGETS) -std=c11 $(WARNINGS) \
+	@clang-19 -fsyntax-only $(CPPFLAGS) $(ALL_TARGETS) -std=c23 $(WARNINGS) \
 		$(CLANG_SRC:%=-Xclang %) -x c /dev/null
 	@echo "clang: $(words $(CLANG_SRC)) files without a warning"
 

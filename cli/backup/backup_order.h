@@ -6,7 +6,6 @@
 #ifndef TRAC_BACKUP_BACKUP_ORDER_H
 #define TRAC_BACKUP_BACKUP_ORDER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* 2026-12-18-173005 and its NUL. */

@@ -10,7 +10,6 @@
 #define TRAC_BACKUP_SEALED_KEYS_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "store/files/sealed.h"
 

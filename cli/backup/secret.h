@@ -2,8 +2,6 @@
 #ifndef TRAC_BACKUP_SECRET_H
 #define TRAC_BACKUP_SECRET_H
 
-#include <stdbool.h>
-
 #include "proto/base/fault.h"
 
 /* A terminal passes no longer line. */

@@ -159,7 +159,8 @@ static int explain_ask(struct context *c, Trac__IndicatorRequest *asked, struct 
 	e->figure.group = NULL;
 	unpack_free(r);
 	/* Programs are told exactly how many rows there are. */
-	const bool is_cut = !c->json && e->figure.unit == UNIT_COUNT && e->figure.numerator > e->most;
+	const bool is_cut =
+		!c->json && e->figure.unit == UNIT_COUNT && e->figure.numerator > e->most;
 	const int is_full = is_cut ? list_newest(c, asked, e, f) : 0;
 	return is_full ? (is_full < 0 ? -1 : 0) : explained_list(c, asked, e, f);
 }
@@ -241,7 +242,8 @@ static void print_end(struct context *c, const struct explained *e)
 			number_text(e->count, c->french, n[0]),
 			number_text(e->found, c->french, n[1]));
 	if (count_unlisted(e)) {
-		const struct shown rest = row_value(e, &(struct listed){ .value = count_unlisted(e) });
+		const struct shown rest =
+			row_value(e, &(struct listed){ .value = count_unlisted(e) });
 		fputc('\n', c->out);
 		wrap_format(c->out,
 			    _("Counted but not listed: %s. A household stays in the count when its "

@@ -3,7 +3,6 @@
 #define TRAC_COMMANDS_SEARCH_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "cli/core/inventory/inventory.h"
 #include "cli/terminal/verb.h"

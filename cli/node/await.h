@@ -2,7 +2,6 @@
 #ifndef TRAC_NODE_AWAIT_H
 #define TRAC_NODE_AWAIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A zeroed struct begins a wait. */

@@ -3,7 +3,6 @@
 #define TRAC_SQL_DATABASE_H
 
 #include <libpq-fe.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-/* The files *.sql of this room as texts, which sql.mk makes, and what they have in common. */
+/* The files *.sql of this room as texts, and what they have in common. */
 #ifndef TRAC_SQL_TEXTS_H
 #define TRAC_SQL_TEXTS_H
 

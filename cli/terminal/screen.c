@@ -2,7 +2,6 @@
 #include "cli/terminal/screen.h"
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>

@@ -2,7 +2,6 @@
 #include "cli/terminal/wrap.h"
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 #include <unistd.h>

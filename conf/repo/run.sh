@@ -25,7 +25,7 @@ gpg --list-secret-keys "${KEY:-none}" >/dev/null 2>&1 ||
 URL=${URL%/}
 if [ "$(id -u)" -ne 0 ]; then
 	command -v sudo >/dev/null || refuse "containers need root: run it as root, or install sudo"
-	as_root=(sudo env TMPDIR="${TMPDIR:-/var/tmp}" STAMP="$STAMP")
+	as_root=(sudo env PATH="$PATH:/usr/sbin" TMPDIR="${TMPDIR:-/var/tmp}" STAMP="$STAMP")
 fi
 
 # add SUITE ARCH: builds the packages, unless they are there

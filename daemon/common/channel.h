@@ -8,8 +8,6 @@
 #ifndef TRAC_COMMON_CHANNEL_H
 #define TRAC_COMMON_CHANNEL_H
 
-#include <stdbool.h>
-
 #include "proto/base/bytes.h"
 
 struct event_base;

@@ -7,8 +7,6 @@
 #ifndef TRAC_COMMON_GUESTS_H
 #define TRAC_COMMON_GUESTS_H
 
-#include <stdbool.h>
-
 #include <event2/util.h>
 
 /* Each may fill the memory that one request may take. */

@@ -27,7 +27,7 @@ void memory_set_temporary_file(const char *path)
 #ifndef WITH_SANITIZER
 
 /* The caller may hold any lock, so this function uses no stream and runs no exit handler. */
-static _Noreturn void exit_out_of_memory(void)
+[[noreturn]] static void exit_out_of_memory(void)
 {
 	char line[FAULT_TEXT_MAX];
 	if (temporary_file)
@@ -48,9 +48,9 @@ static _Noreturn void exit_out_of_memory(void)
 
 void *malloc(size_t size)
 {
-	static __typeof__(malloc) *_Atomic real;
+	static typeof(malloc) *_Atomic real;
 	if (!real)
-		real = (__typeof__(malloc) *)dlsym(RTLD_NEXT, "malloc");
+		real = (typeof(malloc) *)dlsym(RTLD_NEXT, "malloc");
 	void *memory = real(size);
 	if (!memory)
 		exit_out_of_memory();
@@ -59,9 +59,9 @@ void *malloc(size_t size)
 
 void *calloc(size_t count, size_t size)
 {
-	static __typeof__(calloc) *_Atomic real;
+	static typeof(calloc) *_Atomic real;
 	if (!real)
-		real = (__typeof__(calloc) *)dlsym(RTLD_NEXT, "calloc");
+		real = (typeof(calloc) *)dlsym(RTLD_NEXT, "calloc");
 	void *memory = real(count, size);
 	if (!memory)
 		exit_out_of_memory();
@@ -70,9 +70,9 @@ void *calloc(size_t count, size_t size)
 
 void *realloc(void *old, size_t size)
 {
-	static __typeof__(realloc) *_Atomic real;
+	static typeof(realloc) *_Atomic real;
 	if (!real)
-		real = (__typeof__(realloc) *)dlsym(RTLD_NEXT, "realloc");
+		real = (typeof(realloc) *)dlsym(RTLD_NEXT, "realloc");
 	void *memory = real(old, size);
 	/* A size of zero frees the old block, and returns NULL. */
 	if (!memory && (size > 0 || !old))

@@ -9,7 +9,6 @@
 #ifndef TRAC_COMMON_SANDBOX_H
 #define TRAC_COMMON_SANDBOX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "proto/base/fault.h"

@@ -46,7 +46,7 @@ static const char *const text[] = {
 
 const char *why_text(enum why why)
 {
-	_Static_assert(sizeof text / sizeof *text == WHY_COUNT, "one text per reason");
+	static_assert(sizeof text / sizeof *text == WHY_COUNT, "one text per reason");
 	assert((unsigned)why < WHY_COUNT);
 	return text[why];
 }

@@ -2,7 +2,6 @@
 #ifndef TRAC_GOSSIP_RATE_LIMIT_H
 #define TRAC_GOSSIP_RATE_LIMIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum rate {

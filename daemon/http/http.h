@@ -14,7 +14,6 @@
 #ifndef TRAC_HTTP_HTTP_H
 #define TRAC_HTTP_HTTP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "daemon/common/channel.h"

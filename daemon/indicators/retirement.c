@@ -1,8 +1,8 @@
 /*
  * The last report of a workshop that retires, and the end of its log (doc/spec/members.md).
  *
- * The authority sends a request. The workshop sends the totals that wait, signs its log, and answers
- * with the signed size. The request is a relayed message of the kind that carries admission
+ * The authority sends a request. The workshop sends the totals that wait, signs its log, and
+ * answers with the signed size. The request is a relayed message of the kind that carries admission
  * requests, because released nodes forward that kind, and refuse it politely at its destination.
  */
 #include <stdio.h>

@@ -234,7 +234,7 @@ static void on_answer(evutil_socket_t fd, short what, void *arg)
 
 int ask_open(struct net *n, struct fault *f)
 {
-	_Static_assert(sizeof(struct answer) <= 512, "PIPE_BUF of POSIX");
+	static_assert(sizeof(struct answer) <= 512, "PIPE_BUF of POSIX");
 	if (pipe2(n->answers, O_CLOEXEC) < 0 ||
 	    fcntl(n->answers[0], F_SETFL, O_NONBLOCK) < 0)
 		return fault_set(f, FAULT_FULL, "cannot create a pipe: %s", strerror(errno));

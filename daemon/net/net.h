@@ -22,7 +22,6 @@
 #ifndef TRAC_NET_NET_H
 #define TRAC_NET_NET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "daemon/common/channel.h"
@@ -50,7 +49,7 @@
  * are unread (two default high-water marks). A burst can exceed CONNECTIONS_MAX by that number. */
 #define UNREAD_EVENTS_MAX 2000
 /* A dial has up to 16 descriptors: those of its sockets, of closing sockets, and of ask.c. */
-_Static_assert(CONNECTIONS_MAX + UNREAD_EVENTS_MAX + 16 * DIAL_SLOTS < DESCRIPTORS_MAX,
+static_assert(CONNECTIONS_MAX + UNREAD_EVENTS_MAX + 16 * DIAL_SLOTS < DESCRIPTORS_MAX,
 	       "peers must not be able to use up the descriptors");
 /* Inbound links with the key of an invitation, in addition to LINKS_MAX. Each key has at most one.
  * Above this number, the oldest is closed. */

@@ -3,7 +3,6 @@
 #ifndef TRAC_NET_RATE_H
 #define TRAC_NET_RATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct rate {

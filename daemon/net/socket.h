@@ -7,7 +7,6 @@
 #ifndef TRAC_NET_SOCKET_H
 #define TRAC_NET_SOCKET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <czmq.h>

@@ -3,7 +3,6 @@
 #ifndef TRAC_NET_TCP_STATE_H
 #define TRAC_NET_TCP_STATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct tcp_state {

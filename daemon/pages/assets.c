@@ -1,34 +1,28 @@
-/* The stylesheet, logo and font, included by the assembler. */
+/* The stylesheet, logo and font. assets/assets.mk makes whole.css, and finds the font. */
 #include "daemon/pages/assets.h"
 
 #include <string.h>
 
-/* assets/assets.mk defines the paths of the files that are not in the source tree. */
-#ifndef ASSET_STYLE
-#define ASSET_STYLE ""
-#define ASSET_FONT ""
-#endif
+#define BODY(name) ((struct span){ name, sizeof(name) })
 
-#define EMBED(name, file) \
-	__asm__(".pushsection .rodata\n" #name ": .incbin \"" file "\"\n" #name "_end:\n" \
-		".popsection"); \
-	extern const uint8_t(name)[], name##_end[]
-#define BODY(name) ((struct span){ name, (uintptr_t)name##_end - (uintptr_t)(name) })
-
-#pragma GCC visibility push(hidden)
-EMBED(asset_style, ASSET_STYLE);
-EMBED(asset_logo, "daemon/pages/assets/logo.svg");
-EMBED(asset_font, ASSET_FONT);
-#pragma GCC visibility pop
+static const uint8_t style[] = {
+#embed "gen/daemon/pages/assets/whole.css"
+};
+static const uint8_t logo[] = {
+#embed "assets/logo.svg"
+};
+static const uint8_t font[] = {
+#embed ASSET_FONT
+};
 
 bool asset_find(const char *path, struct asset *out)
 {
 	if (!strcmp(path, "/style.css"))
-		*out = (struct asset){ "text/css; charset=utf-8", BODY(asset_style), false };
+		*out = (struct asset){ "text/css; charset=utf-8", BODY(style), false };
 	else if (!strcmp(path, "/logo.svg"))
-		*out = (struct asset){ "image/svg+xml", BODY(asset_logo), true };
+		*out = (struct asset){ "image/svg+xml", BODY(logo), true };
 	else if (!strcmp(path, "/inter.ttf"))
-		*out = (struct asset){ "font/ttf", BODY(asset_font), true };
+		*out = (struct asset){ "font/ttf", BODY(font), true };
 	else
 		return false;
 	return true;

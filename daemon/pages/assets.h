@@ -5,8 +5,6 @@
 #ifndef TRAC_PAGES_ASSETS_H
 #define TRAC_PAGES_ASSETS_H
 
-#include <stdbool.h>
-
 #include "proto/base/bytes.h"
 
 /* The directives that a Content-Security-Policy needs for these files. */

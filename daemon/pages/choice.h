@@ -5,8 +5,6 @@
 #ifndef TRAC_PAGES_CHOICE_H
 #define TRAC_PAGES_CHOICE_H
 
-#include <stdbool.h>
-
 #include "proto/base/fault.h"
 
 /* The first month of the programme France Numérique Ensemble: no page shows an earlier one. */

@@ -1,7 +1,6 @@
 /* Finds a commune in the table that communes.awk makes. */
 #include "daemon/pages/communes.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

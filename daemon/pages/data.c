@@ -29,7 +29,8 @@ static void write_files(const struct page *p, const char *folder, const struct f
 	for (size_t i = 0; i < count; i++)
 		html_write(p, "<li><span class=\"tile\"%s></span><p><a href=\"%s%s%s%s\">%s</a> "
 			   "<small>%s</small></p></li>\n", file[i].icon, p->root, folder,
-			   file[i].name, query, say(p, file[i].french, file[i].english), file[i].name);
+			   file[i].name, query, say(p, file[i].french, file[i].english),
+			   file[i].name);
 	html_write(p, "</ul>\n</section>\n");
 }
 

@@ -6,7 +6,6 @@
 #ifndef TRAC_PAGES_FACTS_H
 #define TRAC_PAGES_FACTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/bytes.h"
@@ -165,7 +164,8 @@ struct facts_device {
 	char contact[NOTICE_MAX + 1];  /* whom to ask there, as it says itself; "": it does not */
 	bool has_closed;               /* that workshop has left the network */
 	int64_t given_ms;              /* when it was made available; 0: it was not */
-	/* When its user got it back from a repair, or 0. The verdicts are those of its hand-over. */
+	/* When its user got it back from a repair, or 0. The verdicts are those of its
+	 * hand-over. */
 	int64_t repaired_ms;
 	uint16_t warranty_months;      /* 0: none is recorded */
 	uint8_t tested, broken;        /* functions in their last test, and those that failed */

@@ -5,7 +5,6 @@
 #ifndef TRAC_PAGES_HTML_H
 #define TRAC_PAGES_HTML_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/bytes.h"

@@ -2,8 +2,6 @@
 #ifndef TRAC_PAGES_PLACES_H
 #define TRAC_PAGES_PLACES_H
 
-#include <stdbool.h>
-
 /* More than there are, counting the enlarged ones around Paris. */
 #define PLACES_MAX 120
 

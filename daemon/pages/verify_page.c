@@ -4,10 +4,15 @@
 #include <assert.h>
 #include <string.h>
 
+/* The page without a key, which verify/verify.mk makes. */
+static const unsigned char html[] = {
+#embed "verify.html"
+};
+
 /* Writes the page from *at up to the end of a mark, and moves *at behind it. */
 static void write_up_to(const unsigned char **at, const char *mark, struct buffer *out)
 {
-	const unsigned char *end = pages_verify_html + pages_verify_html_len;
+	const unsigned char *end = html + sizeof html;
 	const unsigned char *found = memmem(*at, (size_t)(end - *at), mark, strlen(mark));
 
 	assert(found);
@@ -18,7 +23,7 @@ static void write_up_to(const unsigned char **at, const char *mark, struct buffe
 
 void pages_verify_write(const struct page *p, const char *vkey)
 {
-	const unsigned char *at = pages_verify_html;
+	const unsigned char *at = html;
 
 	/* a key is made of letters, digits and "+/=.-", which mean nothing in HTML */
 	assert(!strpbrk(vkey, "\"<>&"));
@@ -28,5 +33,5 @@ void pages_verify_write(const struct page *p, const char *vkey)
 	page_frame(p, false);
 	write_up_to(&at, "<!-- ends -->\n", p->out);
 	page_frame(p, true);
-	write_bytes(p->out, at, (size_t)(pages_verify_html + pages_verify_html_len - at));
+	write_bytes(p->out, at, (size_t)(html + sizeof html - at));
 }

@@ -9,10 +9,6 @@
 
 #include "daemon/pages/html.h"
 
-/* The page without a key: who opens it types the one of the authority. */
-extern const unsigned char pages_verify_html[];
-extern const unsigned pages_verify_html_len;
-
 /* Writes the page with the authority's key in it (verifier_format()), so that it trusts the network
  * of the node that serves it, and with the ways to its other pages. */
 void pages_verify_write(const struct page *p, const char *vkey);

@@ -203,7 +203,7 @@ static bool is_same_but_for_name(const Trac__Event *a, const Trac__Event *b)
 	return is;
 }
 
-/* Renames the recipient of a hand-over. Hubs must see any other change, because it changes totals. */
+/* Renames the recipient of a hand-over. Hubs must see any other change, as it changes totals. */
 static int change(struct asked *a, struct span changed, struct fault *f)
 {
 	Trac__Event *e = event_checked(changed, clock_wall_ms(), f);

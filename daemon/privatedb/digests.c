@@ -23,7 +23,7 @@
 struct secrets {
 	uint8_t device[HASH_SHORT_KEY_SIZE], word[HASH_SHORT_KEY_SIZE];
 };
-_Static_assert(sizeof(struct secrets) == HMAC_SIZE, "one HMAC fills both keys");
+static_assert(sizeof(struct secrets) == HMAC_SIZE, "one HMAC fills both keys");
 
 static void derive_secrets(const struct privatedb *self, struct secrets *out)
 {

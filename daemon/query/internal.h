@@ -2,8 +2,6 @@
 #ifndef TRAC_QUERY_INTERNAL_H
 #define TRAC_QUERY_INTERNAL_H
 
-#include <stdbool.h>
-
 #include "daemon/query/query.h"
 #include "proto/base/limits.h"
 #include "proto/ident/ident.h"

@@ -5,7 +5,6 @@
 #ifndef TRAC_RECORD_CLOCK_RULE_H
 #define TRAC_RECORD_CLOCK_RULE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/event/event.h"

@@ -113,9 +113,4 @@ void clock_watch_read_log(struct record *self, struct txn *t, uint32_t log);
 /* Fails if no event may take its date from the clock now. */
 int clock_watch_check(struct record *self, struct fault *f);
 
-/* --- cosigned.c --- */
-
-/* Notes the times of the cosignatures of that log. */
-void cosigned_read_times(struct record *self, struct txn *t, uint32_t log);
-
 #endif

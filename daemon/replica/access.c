@@ -5,9 +5,9 @@
 
 #include "daemon/replica/internal.h"
 
-_Static_assert((int)FORK_PROVED == HEAD_PROVED && (int)FORK_TARGET == HEAD_TARGET
-		       && (int)FORK_SEEN == HEAD_SEEN,
-	       "a view has the first three kinds of checkpoint");
+static_assert((int)FORK_PROVED == HEAD_PROVED && (int)FORK_TARGET == HEAD_TARGET
+		      && (int)FORK_SEEN == HEAD_SEEN,
+	      "a view has the first three kinds of checkpoint");
 
 bool access_is_own(const struct replica *r, const struct log_id *id)
 {

@@ -314,7 +314,7 @@ void web_create(struct server *self)
 		(struct call){ .reply.max = BUNDLE_WIDE_BYTES_MAX, .done = on_figures, .ctx = w };
 	buffer_init(&w->out, IPC_BYTES_MAX);
 	buffer_init(&w->waiting, IPC_BYTES_MAX);
-	_Static_assert(WEB_PIECE_MAX + HEADER_ROOM <= IPC_BYTES_MAX, "an answer is one message");
+	static_assert(WEB_PIECE_MAX + HEADER_ROOM <= IPC_BYTES_MAX, "an answer is one message");
 	buffer_init(&w->answer.body, WEB_PIECE_MAX);
 	child_init(&w->child, self->runtime, SPAWN_HTTP, "tracd-http", &calls, self);
 }

@@ -5,7 +5,6 @@
 #ifndef TRAC_BASE_ARENA_H
 #define TRAC_BASE_ARENA_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

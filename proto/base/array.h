@@ -2,7 +2,6 @@
 #ifndef TRAC_BASE_ARRAY_H
 #define TRAC_BASE_ARRAY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Makes room for one item behind the `count` that are there; the array may move. */

@@ -5,7 +5,6 @@
 #ifndef TRAC_BASE_BYTES_H
 #define TRAC_BASE_BYTES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef TRAC_BASE_CHARACTER_H
 #define TRAC_BASE_CHARACTER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -40,7 +40,7 @@ static size_t place_of(const void *rule, struct span what)
 /* Returns the place, which is then busy, or NULL: nobody waits for a memory aid. */
 static inline struct good *take_place(const void *rule, struct span what)
 {
-	static _Alignas(64) struct good good[1 << PLACE_BITS];
+	static alignas(64) struct good good[1 << PLACE_BITS];
 	struct good *g;
 	if (what.size > ROOM)
 		return NULL;

@@ -6,8 +6,6 @@
 #ifndef TRAC_BASE_KNOWN_GOOD_H
 #define TRAC_BASE_KNOWN_GOOD_H
 
-#include <stdbool.h>
-
 #include "proto/base/bytes.h"
 
 /* rule: by what it was judged; the address of anything that stands for the rule. */

@@ -2,7 +2,6 @@
 #include "proto/base/near.h"
 
 #include <limits.h>
-#include <stdbool.h>
 #include <string.h>
 
 /* Settings and verbs are shorter; longer words match nothing. */

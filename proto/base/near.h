@@ -9,8 +9,6 @@
 #ifndef TRAC_BASE_NEAR_H
 #define TRAC_BASE_NEAR_H
 
-#include <stdbool.h>
-
 struct near {
 	const char *typed;     /* borrowed, like every word passed to near_try() */
 	const char *best;

@@ -13,7 +13,6 @@
 #define TRAC_BASE_TEMPLATE_H
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #define TEMPLATE_ARGUMENT '\x1f'

@@ -19,7 +19,7 @@
 /* 9999-12-31 */
 #define TIME_MAX_S UINT64_C(253402300799)
 
-_Static_assert(BASE64_ROOM(ATTESTATION_PIECE_SIZE) <= ORIGIN_MAX, "a piece is an origin");
+static_assert(BASE64_ROOM(ATTESTATION_PIECE_SIZE) <= ORIGIN_MAX, "a piece is an origin");
 
 bool donor_number(const char *typed, char out[TEXT_MAX + 1])
 {

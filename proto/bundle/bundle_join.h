@@ -42,7 +42,8 @@ struct joined_bundle {
 /*
  * One head proves all entries of a log, so the proofs of some are moved to it. An entry that cannot
  * be proved there stands as not signed yet. Unsigned entries in the answers of others are left out,
- * as they prove nothing. Of a forked log, all is from the part that has the most of it. The parts must live as long as j. joined_clear() is due also after a failure.
+ * as they prove nothing. Of a forked log, all is from the part that has the most of it.
+ * The parts must live as long as j. joined_clear() is due also after a failure.
  */
 void bundle_join(struct joined_bundle *j, const struct join_question *q);
 void joined_clear(struct joined_bundle *j);

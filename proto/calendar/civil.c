@@ -6,7 +6,6 @@
 #include "proto/calendar/civil.h"
 
 #include <assert.h>
-#include <stdbool.h>
 #include <string.h>
 
 #define DAY_MS 86400000

@@ -2,7 +2,6 @@
 #ifndef TRAC_CALENDAR_COMMUNE_H
 #define TRAC_CALENDAR_COMMUNE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/wire/event.pb-c.h"

@@ -414,7 +414,8 @@ static void count_source(const struct counting *w, enum counter counter, int lin
 static const struct cycle *find_rival_cycle(const struct life *l, const struct cycle *c)
 {
 	const struct life_line *arrival = c->collected ? &l->line[c->collected_at] : NULL;
-	const struct life *rival = arrival && arrival->notes & NOTE_DISPUTED ? arrival->rival : NULL;
+	const struct life *rival =
+		arrival && arrival->notes & NOTE_DISPUTED ? arrival->rival : NULL;
 	if (!rival || rival == l || !rival->cycle_count)
 		return NULL;
 	return &rival->cycle[rival->cycle_count - 1];

@@ -8,7 +8,6 @@
 #ifndef TRAC_COUNTING_TOTALS_PLAN_H
 #define TRAC_COUNTING_TOTALS_PLAN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* No total, and no difference of two totals, covers fewer hand-overs. */

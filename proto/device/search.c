@@ -7,7 +7,7 @@
 #include "proto/event/keys.h"
 #include "proto/members/registry.h"
 
-_Static_assert(KIND_COUNT + 2 <= 64, "a set of kinds needs more than 64 bits");
+static_assert(KIND_COUNT + 2 <= 64, "a set of kinds needs more than 64 bits");
 
 static uint64_t kind_bit(const Trac__Event *e)
 {

@@ -147,7 +147,8 @@ bool event_missing_field(const struct fault *f, char *out, size_t room)
 static bool may_be_private(const ProtobufCMessage *m, const struct place *p)
 {
 	const Trac__MadeAvailable *b = (const Trac__MadeAvailable *)m;
-	if (m->descriptor != &trac__made_available__descriptor || strcmp(p->field->name, "mode") != 0)
+	if (m->descriptor != &trac__made_available__descriptor
+	    || strcmp(p->field->name, "mode") != 0)
 		return false;
 	return b->to_owner
 	       || (!p->needs_details && b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER);

@@ -2,7 +2,6 @@
 #ifndef TRAC_EVENT_ID_H
 #define TRAC_EVENT_ID_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/limits.h"

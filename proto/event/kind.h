@@ -10,8 +10,6 @@
 #ifndef TRAC_EVENT_KIND_H
 #define TRAC_EVENT_KIND_H
 
-#include <stdbool.h>
-
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"
 #include "proto/wire/event.pb-c.h"

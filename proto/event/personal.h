@@ -2,8 +2,6 @@
 #ifndef TRAC_EVENT_PERSONAL_H
 #define TRAC_EVENT_PERSONAL_H
 
-#include <stdbool.h>
-
 /* Whether a text holds one, however its digits are grouped. */
 bool personal_has_number(const char *text);
 /* The same without a telephone number that is joined to a word, as in "Dupont0612345678". The

@@ -5,7 +5,6 @@
 #ifndef TRAC_EVENT_REFLECT_H
 #define TRAC_EVENT_REFLECT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

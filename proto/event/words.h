@@ -2,7 +2,6 @@
 #ifndef TRAC_EVENT_WORDS_H
 #define TRAC_EVENT_WORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "proto/base/limits.h"

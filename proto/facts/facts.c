@@ -200,8 +200,8 @@ const struct device_fact device_facts[] = {
 	{ "seen", N_("Last seen on"), FACT_IS_DAY, .number = read_last_seen },
 	{ 0 },
 };
-_Static_assert(sizeof device_facts / sizeof *device_facts <= DEVICE_FACTS_MAX + 1,
-	       "raise DEVICE_FACTS_MAX");
+static_assert(sizeof device_facts / sizeof *device_facts <= DEVICE_FACTS_MAX + 1,
+	      "raise DEVICE_FACTS_MAX");
 
 const struct device_fact *device_fact_named(const char *name)
 {

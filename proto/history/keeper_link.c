@@ -115,17 +115,18 @@ static bool admit_device_link(struct links *l, const struct entry *all, uint32_t
 
 static void links_begin(struct links *l, const struct entry *all, unsigned count)
 {
-	l->entry = calloc(count, sizeof *l->entry);
-	l->end = calloc(count, sizeof *l->end);
+	struct entry *entry = calloc(count, sizeof *entry);
 	for (unsigned i = 0; i < count; i++) {
-		l->entry[i] = all[i];
+		entry[i] = all[i];
 		/* The edit that is the evidence of a link shows who has had the new number
 		 * first. */
-		l->entry[i].kind = kind_by_tag(all[i].input->event->body_case);
-		l->entry[i].counted &= !is_link(&all[i]) || is_redaction_link(&all[i]);
+		entry[i].kind = kind_by_tag(all[i].input->event->body_case);
+		entry[i].counted &= !is_link(&all[i]) || is_redaction_link(&all[i]);
 	}
-	entries_group(l->entry, count, &l->groups);
-	keepers_judge(l->entry, &l->groups);
+	entries_group(entry, count, &l->groups);
+	keepers_judge(entry, &l->groups);
+	l->entry = entry;
+	l->end = calloc(count, sizeof *l->end);
 	l->side = calloc(l->groups.count + 1, sizeof *l->side);
 	l->anchor = calloc(l->groups.count + 1, sizeof *l->anchor);
 	l->parent = forest_create(l->groups.count + 1);

@@ -5,8 +5,6 @@
 #ifndef TRAC_IDENT_CODE_H
 #define TRAC_IDENT_CODE_H
 
-#include <stdbool.h>
-
 #include "proto/base/limits.h"
 
 /* A longer address makes a code too fine for a label of 21 mm. */

@@ -2,8 +2,6 @@
 #ifndef TRAC_IDENT_FOLD_H
 #define TRAC_IDENT_FOLD_H
 
-#include <stdbool.h>
-
 #include "proto/base/limits.h"
 
 /* A character outside ASCII, folded. Letters of other alphabets match nothing. */

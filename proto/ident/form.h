@@ -5,7 +5,6 @@
 #ifndef TRAC_IDENT_FORM_H
 #define TRAC_IDENT_FORM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "proto/base/limits.h"

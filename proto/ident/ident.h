@@ -5,8 +5,6 @@
 #ifndef TRAC_IDENT_IDENT_H
 #define TRAC_IDENT_IDENT_H
 
-#include <stdbool.h>
-
 #include "proto/base/limits.h"
 #include "proto/wire/event.pb-c.h"
 

@@ -7,8 +7,6 @@
 #ifndef TRAC_IDENT_JUNK_H
 #define TRAC_IDENT_JUNK_H
 
-#include <stdbool.h>
-
 /* Serials of devices, boards, cases and media. */
 bool serial_is_junk(const char *value);
 /* 32 hexadecimal digits, the smaller of the two byte orders. */

@@ -12,7 +12,6 @@
 #ifndef TRAC_IDENT_LABEL_H
 #define TRAC_IDENT_LABEL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/limits.h"

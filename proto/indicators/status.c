@@ -44,7 +44,7 @@ struct qualified public_number_qualify(const struct public_number *n, const stru
 	struct figure_doubts d = { .is_partial = n->is_partial || open.is_silent,
 				   .is_secret = n->is_secret };
 	if (n->is_of_households) {
-		/* The count is fixed and rounded. Any withdrawn hand-over may have been part of it. */
+		/* The count is fixed and rounded. It may include any withdrawn hand-over. */
 		d.withdrawn = open.withdrawn;
 		d.unattributed = open.unattributed;
 		d.is_partial = true;

@@ -9,7 +9,7 @@
 
 /* --- terms --- */
 
-_Static_assert(MEASURE_COUNT <= TERM_FIRST_POINT, "measures come before points");
+static_assert(MEASURE_COUNT <= TERM_FIRST_POINT, "measures come before points");
 
 /* A hash loses its highest bits, so that the key cannot wrap around. */
 static struct term term_of(enum point_kind kind, uint64_t value, uint64_t count)

@@ -20,7 +20,7 @@
 /* A piece of a draft's memory. All pieces are freed together with the draft. */
 struct chunk {
 	struct chunk *next;
-	_Alignas(16) uint8_t bytes[];
+	alignas(16) uint8_t bytes[];
 };
 
 /* More than any event that fits into an entry needs. */

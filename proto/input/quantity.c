@@ -1,6 +1,7 @@
 /* Reads numbers with decimals, groups of digits and units. */
 #include "proto/input/quantity.h"
 
+#include <stdckdint.h>
 #include <stddef.h>
 #include <string.h>
 
@@ -30,8 +31,7 @@ static const char *skip_spaces(const char *at)
 static bool take_digits(const char *at, size_t size, uint64_t *number)
 {
 	for (size_t i = 0; i < size; i++) {
-		if (__builtin_mul_overflow(*number, 10, number)
-		    || __builtin_add_overflow(*number, (uint64_t)(at[i] - '0'), number))
+		if (ckd_mul(number, *number, 10) || ckd_add(number, *number, at[i] - '0'))
 			return false;
 	}
 	return true;
@@ -99,10 +99,9 @@ bool quantity_scale(const struct quantity *q, uint64_t size, bool rough, uint64_
 		part /= 10;
 	for (; places > 0; places--)
 		ten *= 10;
-	if (__builtin_mul_overflow(part, size, &part) || (part % ten != 0 && !rough))
+	if (ckd_mul(&part, part, size) || (part % ten != 0 && !rough))
 		return false;
-	return !__builtin_mul_overflow(q->whole, size, out)
-	       && !__builtin_add_overflow(*out, part / ten, out);
+	return !ckd_mul(out, q->whole, size) && !ckd_add(out, *out, part / ten);
 }
 
 /* --- units --- */

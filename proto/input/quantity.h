@@ -2,7 +2,6 @@
 #ifndef TRAC_INPUT_QUANTITY_H
 #define TRAC_INPUT_QUANTITY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* "1 234,50 €": whole is 1234, part is 50, places is 2, and unit is "€". */

@@ -16,8 +16,8 @@
 #define ADDRESS_AT (KEY_AT + LINK_KEY_SIZE)
 #define BYTES_MAX (ADDRESS_AT + ADDRESS_MAX - SCHEME_SIZE + CHECKSUM_SIZE)
 
-_Static_assert(sizeof INVITATION_PREFIX + (BYTES_MAX * 8 + 4) / 5 <= INVITATION_LINE_SIZE,
-	       "the longest invitation fits");
+static_assert(sizeof INVITATION_PREFIX + (BYTES_MAX * 8 + 4) / 5 <= INVITATION_LINE_SIZE,
+	      "the longest invitation fits");
 
 static const char alphabet[] = "0123456789abcdefghjkmnpqrstvwxyz";
 

@@ -5,7 +5,6 @@
 #ifndef TRAC_MEMBERS_STANDALONE_H
 #define TRAC_MEMBERS_STANDALONE_H
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "proto/base/limits.h"

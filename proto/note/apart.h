@@ -7,8 +7,6 @@
 #ifndef TRAC_NOTE_APART_H
 #define TRAC_NOTE_APART_H
 
-#include <stdbool.h>
-
 #include "proto/note/fence.h"
 #include "proto/note/seen.h"
 

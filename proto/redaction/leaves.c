@@ -434,7 +434,8 @@ static bool is_inventory_number(const ProtobufCMessage *m, const char *field, co
 
 /* Handles any text. Returns false if it cannot be kept. */
 static bool leave_value(struct leaves *l, const ProtobufCMessage *m,
-			const ProtobufCFieldDescriptor *f, const struct place *at, const char **text)
+			const ProtobufCFieldDescriptor *f, const struct place *at,
+			const char **text)
 {
 	struct alias code;
 	if (is_inventory_number(m, f->name, *text))

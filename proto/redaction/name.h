@@ -9,7 +9,6 @@
 #ifndef TRAC_REDACTION_NAME_H
 #define TRAC_REDACTION_NAME_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

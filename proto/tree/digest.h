@@ -9,7 +9,7 @@
 
 /* Opaque; large enough for the state of the hash library. */
 struct digest {
-	_Alignas(16) uint8_t state[128];
+	alignas(16) uint8_t state[128];
 };
 
 void digest_init(struct digest *d);

@@ -10,7 +10,6 @@
 #ifndef TRAC_TREE_TREE_H
 #define TRAC_TREE_TREE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef TRAC_WIRE_DERIVING_H
 #define TRAC_WIRE_DERIVING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/fault.h"

@@ -1,7 +1,6 @@
 /* Finds comments and quotes by the rules of libconfuse: not inside quotes or inside a word. */
 #include "proto/wire/remark.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "proto/base/bytes.h"

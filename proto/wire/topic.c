@@ -51,7 +51,7 @@ static const char *const label[] = {
 	[TOPIC_SILENT] = "silent_workshops",
 	[TOPIC_CERTIFICATE] = "certificate",
 };
-_Static_assert(sizeof label / sizeof *label == TOPICS, "each topic needs a label");
+static_assert(sizeof label / sizeof *label == TOPICS, "each topic needs a label");
 
 const char *topic_label(enum topic topic)
 {

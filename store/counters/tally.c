@@ -13,7 +13,7 @@
 
 #define ADDS_MORE 0x80
 
-_Static_assert(CELL_KEY_MAX < ADDS_MORE, "the length of a key leaves a bit");
+static_assert(CELL_KEY_MAX < ADDS_MORE, "the length of a key leaves a bit");
 
 static void put_u16(uint8_t *to, unsigned v)
 {

@@ -9,7 +9,6 @@
 #ifndef TRAC_DB_CHECK_PAGE_H
 #define TRAC_DB_CHECK_PAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/bytes.h"

@@ -7,8 +7,6 @@
 #ifndef TRAC_DB_GUARD_H
 #define TRAC_DB_GUARD_H
 
-#include <stdbool.h>
-
 #include "proto/base/bytes.h"
 
 #define GUARD_SIZE 8

@@ -6,7 +6,6 @@
 #define TRAC_DB_PLACE_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "proto/base/fault.h"

@@ -6,7 +6,6 @@
 #define TRAC_FILES_BESIDE_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 /* Writes the path of the first place that exists to out. Places are relative to the folder of the
  * program, that of a build first, then those of an installation; the last is NULL. false: none. */

@@ -12,7 +12,7 @@
 
 /* Each row has its own key, which is derived from its nonce, so the cipher's nonce is constant. */
 static const uint8_t cipher_nonce[crypto_secretbox_NONCEBYTES];
-_Static_assert(HASH_KEY_OVERHEAD == HASH_KEY_INPUT_SIZE + crypto_secretbox_MACBYTES, "row format");
+static_assert(HASH_KEY_OVERHEAD == HASH_KEY_INPUT_SIZE + crypto_secretbox_MACBYTES, "row format");
 
 static int derive_key(const char *home, uint8_t key[HMAC_KEY_SIZE], struct fault *f)
 {

@@ -5,7 +5,6 @@
 #ifndef TRAC_FILES_OWNER_H
 #define TRAC_FILES_OWNER_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "proto/base/fault.h"

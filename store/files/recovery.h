@@ -8,7 +8,6 @@
 #ifndef TRAC_FILES_RECOVERY_H
 #define TRAC_FILES_RECOVERY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/bytes.h"

@@ -5,7 +5,6 @@
 #ifndef TRAC_FILES_ROOM_H
 #define TRAC_FILES_ROOM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/fault.h"

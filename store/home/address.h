@@ -2,8 +2,6 @@
 #ifndef TRAC_HOME_ADDRESS_H
 #define TRAC_HOME_ADDRESS_H
 
-#include <stdbool.h>
-
 #include "proto/base/limits.h"
 
 #define ADDRESS_SCHEME "tcp://"

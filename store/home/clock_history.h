@@ -5,7 +5,6 @@
 #ifndef TRAC_HOME_CLOCK_HISTORY_H
 #define TRAC_HOME_CLOCK_HISTORY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/fault.h"

@@ -8,8 +8,6 @@
 #ifndef TRAC_HOME_REMOTE_H
 #define TRAC_HOME_REMOTE_H
 
-#include <stdbool.h>
-
 #include "store/home/settings.h"
 
 struct remote {

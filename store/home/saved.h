@@ -4,7 +4,6 @@
 #define TRAC_HOME_SAVED_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/fault.h"

@@ -413,7 +413,7 @@ static void format_peer(const struct peer_address *peer, char out[SETTING_VALUE_
 bool setting_format(const struct setting *t, const struct settings *s, unsigned index,
 		    char out[SETTING_VALUE_SIZE])
 {
-	_Static_assert(VKEY_TEXT_MAX <= SETTING_VALUE_SIZE, "a key must fit");
+	static_assert(VKEY_TEXT_MAX <= SETTING_VALUE_SIZE, "a key must fit");
 	const void *field = (const char *)s + t->offset;
 	const unsigned count = t->type == SETTING_PEERS ? s->peer_count
 			       : t->type == SETTING_VKEYS ? s->witness_log_count : 1;

@@ -5,7 +5,6 @@
 #ifndef TRAC_HOME_SETTINGS_TABLE_H
 #define TRAC_HOME_SETTINGS_TABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "store/home/settings.h"

@@ -2,7 +2,6 @@
 #ifndef TRAC_HOME_SQL_STATE_H
 #define TRAC_HOME_SQL_STATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/fault.h"

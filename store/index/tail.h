@@ -5,8 +5,6 @@
 #ifndef TRAC_INDEX_TAIL_H
 #define TRAC_INDEX_TAIL_H
 
-#include <stdbool.h>
-
 #include "proto/event/keys.h"
 #include "store/index/index.h"
 

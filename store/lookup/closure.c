@@ -72,7 +72,7 @@ static bool is_wanted(const struct ident *id, const struct ident *want)
 	       strcmp(id->scope, want->scope) == 0;
 }
 
-_Static_assert(LOOKUP_IDENTIFIERS_MAX <= 64, "numbers of wanted are bits");
+static_assert(LOOKUP_IDENTIFIERS_MAX <= 64, "numbers of wanted are bits");
 
 /* Bit of an identifier in wanted; 0: it is not there. */
 static uint64_t wanted_bit(const struct closure *c, const struct ident *id)

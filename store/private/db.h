@@ -9,7 +9,6 @@
 #ifndef TRAC_PRIVATE_DB_H
 #define TRAC_PRIVATE_DB_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/fault.h"

@@ -15,7 +15,6 @@
 #ifndef TRAC_PRIVATE_VFS_H
 #define TRAC_PRIVATE_VFS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 

@@ -4,6 +4,7 @@
 # and real daemons. A network created here is used there, and the reverse.
 #
 # To be run by hand, as root, on amd64; it takes half an hour the first time.
+# It needs GCC 16 for arm64, as aarch64-linux-gnu-gcc.
 # Debian's libraries and kernels are kept in build/arm64 until `make clean`.
 # usage: tests/arm64/run.sh
 set -euo pipefail
@@ -55,11 +56,11 @@ boot() {
 		-device virtserialport,chardev=out </dev/null
 }
 
-conf/packages.sh cpio debootstrap gcc-aarch64-linux-gnu qemu-system-arm
+conf/packages.sh cpio debootstrap qemu-system-arm
 if [ ! -d "$DEBIAN" ]; then unpack_debian; fi
 make all
 PKG_CONFIG_LIBDIR=$DEBIAN/usr/lib/aarch64-linux-gnu/pkgconfig PKG_CONFIG_SYSROOT_DIR=$DEBIAN \
-	make BUILD="$ARM" CC="aarch64-linux-gnu-gcc --sysroot=$DEBIAN" all "${UNIT[@]}"
+	make BUILD="$ARM" GCC="aarch64-linux-gnu-gcc --sysroot=$DEBIAN" all "${UNIT[@]}"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

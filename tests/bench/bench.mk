@@ -17,12 +17,12 @@ $(BENCH)/peer_pg: $(call obj,tests/bench/peer_pg.c tests/bench/pg.c) $(BENCH_COM
 		$(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lpq -lprotobuf-c
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lpq $(PROTO_L)
 $(BENCH)/crowd: $(call obj,tests/bench/crowd.c) $(BENCH_COMMON) $(BUILD)/libstore.a \
 		$(BUILD)/libwire.a
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)
-	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lczmq -lzmq -lsodium -lprotobuf-c
+	$(Q)$(CC) $(LDFLAGS) -o $@ $^ -lczmq -lzmq $(PROTO_L)
 $(BENCH)/tables: $(call obj,tests/bench/tables.c)
 	@mkdir -p $(@D)
 	$(call tell,LINK,$@)

@@ -8,7 +8,6 @@
 #ifndef TRAC_BENCH_EVENTS_H
 #define TRAC_BENCH_EVENTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

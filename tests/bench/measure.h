@@ -3,7 +3,6 @@
 #ifndef TRAC_BENCH_MEASURE_H
 #define TRAC_BENCH_MEASURE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

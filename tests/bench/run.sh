@@ -347,10 +347,9 @@ measure_hub() {
 	done
 }
 
-# Later versions of fs-native-extensions crash Node.js 20.
 [ -d "$NPM/node_modules/ssb-db2" ] ||
-	npm install --silent --no-save --no-audit --no-fund --prefix "$NPM" hypercore@11.37.0 \
-		fs-native-extensions@1.4.5 ssb-db2@8.1.0 ssb-ebt@9.1.2 secret-stack@6.4.2 \
+	npm install --silent --no-save --no-audit --no-fund --prefix "$NPM" hypercore@11.43.2 \
+		ssb-db2@8.1.0 ssb-ebt@9.1.2 secret-stack@8.1.0 \
 		ssb-keys@8.5.0 ssb-caps@1.1.0 >&2 ||
 	say "bench: npm cannot install Hypercore and ssb-db2, so they are not measured" >&2
 [ "${BENCH_COUCHDB:-}" ] ||

@@ -26,13 +26,13 @@ fi
 # with the same headers and settings. Those results are kept for each user.
 analyse() {
 	local inputs key=
-	if inputs=$(gcc -M -MT '' -x c -std=c11 "$@" 2>/dev/null); then
+	if inputs=$(gcc -M -MT '' -x c -std=c23 "$@" 2>/dev/null); then
 		key=$({ echo "$settings $1"; tr -d ':\134' <<<"$inputs" | xargs cat; } | sha256sum)
 		! grep -qxF "$key" "$passed" || return 0
 	fi
 	# without carets, clang does not count the warnings that it suppressed in other headers
 	$tidy --quiet --config-file="$config/.clang-tidy" "$1" -- \
-		-x c -std=c11 -fno-caret-diagnostics "${@:2}" && echo "$key" >>"$passed"
+		-x c -std=c23 -fno-caret-diagnostics "${@:2}" && echo "$key" >>"$passed"
 }
 passed=${XDG_CACHE_HOME:-$HOME/.cache}/tracd/clang-tidy
 mkdir -p "${passed%/*}" && touch "$passed"

@@ -41,9 +41,17 @@ grep -A 9 'warning: apt could not update' "$work/said" | grep -q 'Unable to loca
 
 # A system with all programs except apt's.
 find /usr/bin/ -mindepth 1 ! -name 'apt*' ! -name 'dpkg*' -exec ln -s -t "$work/no-apt" {} +
+ln -sf "$(command -v gcc)" "$work/no-apt"
 without_apt() { env -u MAKEFLAGS PATH="$work/no-apt" make -s BUILD="$work/build" "$@" 2>&1; }
 without_apt packages-check "$work/build/machine" >"$work/said" ||
 	tell conf/packages.sh "fails without apt, although nothing is missing: $(cat "$work/said")"
+
+printf '#!/bin/sh\necho 15.2.0\n' >"$work/old-gcc"
+chmod +x "$work/old-gcc"
+for compiler in "$work/old-gcc" no-such-gcc; do
+	without_apt -B "$work/build/machine" GCC="$compiler" | grep -q 'needs GCC 16' ||
+		tell Makefile "does not ask for GCC 16 in place of $compiler"
+done
 
 mkdir "$work/no-sudo"
 ln -s -t "$work/no-sudo" /usr/bin/{apt-get,awk,dirname,dpkg-query,grep}

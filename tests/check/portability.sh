@@ -18,18 +18,6 @@ report() { tell "$1" "$2: $(head -n 5 "$work/said")"; }
 CPPFLAGS='-Wdate-time -D_FORTIFY_SOURCE=3' compiles proto/tree/digest.c ||
 	report Makefile "does not accept the caller's _FORTIFY_SOURCE"
 
-cat >"$work/main.c" <<'END'
-#include "daemon/pages/assets.h"
-bool (*volatile find)(const char *, struct asset *) = asset_find;
-int main(void) { return !find("/logo.svg", &(struct asset){ 0 }); }
-END
-lto=(-O2 -flto=auto -ffat-lto-objects)
-{
-	CFLAGS="${lto[*]}" compiles daemon/pages/assets.c &&
-		gcc "${lto[@]}" -flto-partition=max -I. -o "$work/main" "$work/main.c" \
-			"$work/build/obj/daemon/pages/assets.o" 2>"$work/said" && "$work/main"
-} || report daemon/pages/assets.c "does not link with -flto"
-
 mkdir "$work"/{nettle,cmocka,lmdb}
 cp -r /usr/include/nettle "$work/nettle"
 sed -zEi 's/(sha256_digest ?\([^,]*,)\s*size_t length,/\1/' "$work/nettle/nettle/sha2.h"

@@ -83,7 +83,7 @@ static int run_copy(const uint8_t *data, size_t size, unsigned number)
 }
 
 /* Runs in a child. Uses exit() so that the leak check runs. */
-static _Noreturn void run_file(const char *path, size_t size)
+[[noreturn]] static void run_file(const char *path, size_t size)
 {
 	FILE *file = fopen(path, "rb");
 	uint8_t *data = malloc(size ? size : 1);

@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 . conf/machine.sh
 . tests/installed/step.sh
-NODE=${NODE:-node} MARIE=1500 DRIVE=/media/marie/CLE
+MARIE=1500 DRIVE=/media/marie/CLE
 FOLDER=$DRIVE/tracd-atelier-du-lac
 # The browser runs outside the machine. trac web requires it to have the user id of marie.
 DESK=$(mktemp -d "${TMPDIR:-/var/tmp}/tracd-desk-XXXXXX")
@@ -26,10 +26,10 @@ installs() {
 	cp -a "$WORK/desk" "$WORK/second"
 }
 start_browser() {
-	cp -r "$NPM/node_modules" tests/web/browser.mjs "$(command -v "$NODE")" "$DESK"
+	cp -r "$NPM/node_modules" tests/web/browser.mjs "$(node -p process.execPath)" "$DESK"
 	chown -R "$MARIE" "$DESK"
 	HOME=$DESK TMPDIR=$DESK NPM=$DESK setpriv --reuid "$MARIE" --regid "$MARIE" --clear-groups \
-		"$DESK/${NODE##*/}" "$DESK/browser.mjs" >"$WORK/browser" &
+		"$DESK/node" "$DESK/browser.mjs" >"$WORK/browser" &
 	browser=$!
 	wait_for "the browser starts" test -s "$WORK/browser"
 }
@@ -42,7 +42,7 @@ founds() {
 }
 uses_browser() {
 	BROWSER=$(cat "$WORK/browser") MACHINE=${INIT[desk]} DRIVE=$DRIVE ROOMS='' \
-		INVITATION=$(at second cat /srv/invitation) "$NODE" tests/installed/app.mjs
+		INVITATION=$(at second cat /srv/invitation) node tests/installed/app.mjs
 	wait_for "the authority has the device" at second trac --home /srv/authority show 5CG8123ABC
 	[ "$(at desk find /var/lib/tracd -user root)" = "" ]
 }

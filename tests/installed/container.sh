@@ -28,6 +28,7 @@ builds() {
 	podman import --change ENV=CCACHE_DIR=/srv/ccache "$base" localhost/base
 	podman build "${OPTIONS[@]}" --isolation chroot --pull=never \
 		--build-arg BASE=localhost/base --volume "$(compiler_cache):/srv/ccache" \
+		--build-context gcc="$(compiler_home gcc)" \
 		-t tracd -f conf/container/Containerfile --format docker .
 	echo "note: $(($(podman image inspect --format '{{.Size}}' tracd) / 1000000)) MB"
 }

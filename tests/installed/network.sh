@@ -59,7 +59,8 @@ serves_figures() {
 publishes() {
 	at server sh -ec 'systemctl stop tracd-publish.timer
 		mkdir /etc/systemd/system/tracd-publish.timer.d
-		printf "[Timer]\nRandomizedDelaySec=0\n" >/etc/systemd/system/tracd-publish.timer.d/never.conf
+		printf "[Timer]\nRandomizedDelaySec=0\n" \
+			>/etc/systemd/system/tracd-publish.timer.d/never.conf
 		touch -d "2 months ago" /var/lib/systemd/timers/stamp-tracd-publish.timer
 		systemctl daemon-reload
 		systemctl start tracd-publish.timer'

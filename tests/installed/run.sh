@@ -19,7 +19,7 @@ if [ -z "${HAS_PACKAGES:-}" ]; then
 fi
 if [ "$(id -u)" -ne 0 ]; then
 	exec sudo env TMPDIR="${TMPDIR:-/var/tmp}" STAMP="$STAMP" HAS_PACKAGES="${HAS_PACKAGES:-}" \
-		NODE="$(command -v node)" STORIES="${STORIES:-}" "$PWD/tests/installed/run.sh" "$@"
+		PATH="$PATH:/usr/sbin" STORIES="${STORIES:-}" "$PWD/tests/installed/run.sh" "$@"
 fi
 WORK=$(mktemp -d "${TMPDIR:-/var/tmp}/tracd-installed-XXXXXX")
 shift

@@ -3,7 +3,6 @@
 #define TRAC_TESTS_LOOPS_ANSWERS_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 struct answers;

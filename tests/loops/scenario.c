@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-_Noreturn void refuse(const struct scenario *s, const char *fmt, ...)
+[[noreturn]] void refuse(const struct scenario *s, const char *fmt, ...)
 {
 	va_list args;
 

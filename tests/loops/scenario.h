@@ -10,7 +10,6 @@
 #ifndef TRAC_TESTS_LOOPS_SCENARIO_H
 #define TRAC_TESTS_LOOPS_SCENARIO_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 
@@ -75,7 +74,7 @@ struct scenario {
 };
 
 /* Prints the file, the line and the message, and exits. */
-_Noreturn void refuse(const struct scenario *s, const char *fmt, ...)
+[[noreturn]] void refuse(const struct scenario *s, const char *fmt, ...)
 	__attribute__((format(printf, 2, 3)));
 
 /* Reads a scenario. begin() is called when the members are known, before the first step; it may

@@ -341,7 +341,7 @@ can_browse() {
 		{ say "missing: chromium, node or npm, so no page was tested"; return 1; }
 	NPM=$(realpath "$BUILD")/npm
 	with_real_clock tests/web/install.sh "$NPM" >/dev/null 2>&1 ||
-		{ say "missing: playwright-core, which npm installs, so no page was tested"; return 1; }
+		{ say "missing: Node.js 26 or playwright-core, so no page was tested"; return 1; }
 }
 # open_programs: copies the programs to where each user of the machine may run them: others may not
 # enter a clone in somebody's home

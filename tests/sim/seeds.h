@@ -2,7 +2,6 @@
 #ifndef TRAC_SIM_SEEDS_H
 #define TRAC_SIM_SEEDS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Runs one network; returns whether it was well. loud: prints what happens. */

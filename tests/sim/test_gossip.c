@@ -286,7 +286,7 @@ static void a_full_hub_takes_a_few_megabytes(void **state)
 {
 	struct lone *b = lone_begin(514, 2);
 	const struct gossip g = { .type = GOSSIP_SUMMARY };
-	const size_t before __attribute__((unused)) = mallinfo2().uordblks;
+	[[maybe_unused]] const size_t before = mallinfo2().uordblks;
 
 	(void)state;
 	for (unsigned i = 2; i < 514; i++) {

@@ -2,7 +2,6 @@
 #ifndef TRAC_TESTS_UNIT_DISK_WORLD_H
 #define TRAC_TESTS_UNIT_DISK_WORLD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define WORLD_DEVICES 2

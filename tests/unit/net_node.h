@@ -3,7 +3,6 @@
 #ifndef TRAC_UNIT_NET_NODE_H
 #define TRAC_UNIT_NET_NODE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

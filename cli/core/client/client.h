@@ -14,7 +14,6 @@
 #define TRAC_CLI_CLIENT_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"

@@ -9,7 +9,6 @@
 #define TRAC_CLI_CONTACTS_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"

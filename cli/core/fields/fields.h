@@ -6,8 +6,6 @@
 #ifndef TRAC_FIELDS_FIELDS_H
 #define TRAC_FIELDS_FIELDS_H
 
-#include <stdbool.h>
-
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
 

@@ -2,8 +2,6 @@
 #ifndef TRAC_FIELDS_PERIOD_H
 #define TRAC_FIELDS_PERIOD_H
 
-#include <stdbool.h>
-
 #include "proto/base/fault.h"
 #include "proto/calendar/civil.h"
 

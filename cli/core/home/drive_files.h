@@ -3,7 +3,6 @@
 #define TRAC_HOME_DRIVE_FILES_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "cli/core/home/home.h"
 

@@ -3,7 +3,6 @@
 #define TRAC_HOME_DRIVES_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 /* This is more than any computer of a workshop has sockets for. */
 #define DRIVES_MAX 16

@@ -4,7 +4,6 @@
 #define TRAC_HOME_HOME_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "proto/ident/code.h"
 #include "proto/members/registry.h"

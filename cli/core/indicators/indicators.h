@@ -9,7 +9,6 @@
 #ifndef TRAC_CLI_INDICATORS_H
 #define TRAC_CLI_INDICATORS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cli/core/client/client.h"

@@ -2,8 +2,6 @@
 #ifndef TRAC_NODE_COMMUNES_H
 #define TRAC_NODE_COMMUNES_H
 
-#include <stdbool.h>
-
 #include "proto/base/fault.h"
 #include "proto/base/limits.h"
 

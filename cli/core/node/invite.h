@@ -2,8 +2,6 @@
 #ifndef TRAC_NODE_INVITE_H
 #define TRAC_NODE_INVITE_H
 
-#include <stdbool.h>
-
 #include "proto/base/fault.h"
 #include "proto/wire/control.pb-c.h"
 

@@ -48,7 +48,7 @@ struct exchange {
 	Trac__JoinReply *reply;
 };
 
-static _Noreturn void exec_transport(const char *path, int fd)
+[[noreturn]] static void exec_transport(const char *path, int fd)
 {
 	char *const argv[] = { (char *)"tracd-net", NULL };
 	struct stat s;

@@ -2,8 +2,6 @@
 #ifndef TRAC_NODE_STATUS_H
 #define TRAC_NODE_STATUS_H
 
-#include <stdbool.h>
-
 #include "cli/core/output/said.h"
 #include "proto/wire/control.pb-c.h"
 

@@ -10,7 +10,6 @@
 #ifndef TRAC_OUTPUT_CSV_H
 #define TRAC_OUTPUT_CSV_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

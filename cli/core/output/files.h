@@ -9,7 +9,6 @@
 #define TRAC_OUTPUT_FILES_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <sys/stat.h>
 #include <sys/types.h>
 

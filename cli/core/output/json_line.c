@@ -1,7 +1,6 @@
 /* A compact JSON encoder without jansson's search for cycles, and without a lock for each token. */
 #include "cli/core/output/json_line.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

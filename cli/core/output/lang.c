@@ -365,7 +365,7 @@ static const char *size_french(const char *t)
 /* --- names --- */
 
 /* What the parts of foreign or damaged files are called, by their names in proto/wire. */
-static const char *const message[] __attribute__((unused)) = {
+[[maybe_unused]] static const char *const message[] = {
 	N_("Bundle"), N_("ProvedLog"), N_("ProvedEntry"), N_("Statement"), N_("Event"),
 	N_("Identifier"), N_("Medium"), N_("Part"), N_("TypeCount"), N_("FunctionResult"),
 	N_("Attachment"), N_("Request"), N_("Reply"), N_("Gossip"), N_("Succession"),
@@ -476,7 +476,7 @@ static const char *vocabulary_french(const char *text, const char *field)
 }
 
 /* Why the system refuses, as strerror() says it. Faults quote it, so the catalogue has it, too. */
-static const char *const system_reason[] __attribute__((unused)) = {
+[[maybe_unused]] static const char *const system_reason[] = {
 	N_("No such file or directory"),
 	N_("Permission denied"),
 	N_("Operation not permitted"),

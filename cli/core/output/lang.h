@@ -3,7 +3,6 @@
 #ifndef TRAC_OUTPUT_LANG_H
 #define TRAC_OUTPUT_LANG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/base/fault.h"

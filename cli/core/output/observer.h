@@ -5,8 +5,6 @@
 #ifndef TRAC_OUTPUT_OBSERVER_H
 #define TRAC_OUTPUT_OBSERVER_H
 
-#include <stdbool.h>
-
 #include "cli/core/output/table.h"
 
 #define ANSWER_MAX 512

@@ -22,7 +22,7 @@ static int program_input(const struct program *p)
 	return -1;
 }
 
-static _Noreturn void program_become(const struct program *p, int in, int out)
+[[noreturn]] static void program_become(const struct program *p, int in, int out)
 {
 	const struct rlimit most = { p->file_max, p->file_max };
 	if (dup2(in, STDIN_FILENO) < 0 || dup2(out, STDOUT_FILENO) < 0 ||

@@ -3,7 +3,6 @@
 #ifndef TRAC_OUTPUT_PROGRESS_H
 #define TRAC_OUTPUT_PROGRESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct progress {

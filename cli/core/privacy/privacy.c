@@ -7,7 +7,15 @@
 #include "cli/core/output/files.h"
 #include "cli/core/output/lang.h"
 
-extern const char privacy_incident[], privacy_register[], privacy_agreement[];
+static const char privacy_incident[] = {
+#embed "incident.html" suffix(, 0)
+};
+static const char privacy_register[] = {
+#embed "register.html" suffix(, 0)
+};
+static const char privacy_agreement[] = {
+#embed "agreement.html" suffix(, 0)
+};
 
 static const struct paper papers[] = {
 	{ "incident", "Que faire si un nom a été enregistré par erreur", privacy_incident },

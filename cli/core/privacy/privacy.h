@@ -9,7 +9,6 @@
 #define TRAC_CLI_PRIVACY_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "proto/base/bytes.h"
 #include "proto/base/fault.h"

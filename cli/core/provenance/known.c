@@ -269,7 +269,8 @@ static void match_found(const Trac__SearchReply *r, struct alike_asked *of, unsi
 				continue;
 			ident_confusable(r->value[i], found);
 			one->is_known = !strcmp(r->value[i], one->value);
-			one->has_others = !one->is_known && (one->has_others || !strcmp(found, asked));
+			one->has_others =
+				!one->is_known && (one->has_others || !strcmp(found, asked));
 		}
 	}
 }

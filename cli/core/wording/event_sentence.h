@@ -3,8 +3,6 @@
 #ifndef TRAC_WORDING_EVENT_SENTENCE_H
 #define TRAC_WORDING_EVENT_SENTENCE_H
 
-#include <stdbool.h>
-
 #include "proto/base/bytes.h"
 #include "proto/history/history.h"
 #include "proto/wire/event.pb-c.h"

@@ -2,8 +2,6 @@
 #ifndef TRAC_API_ADDRESS_H
 #define TRAC_API_ADDRESS_H
 
-#include <stdbool.h>
-
 #include "store/home/settings.h"
 #include "store/private/db.h"
 

@@ -9,7 +9,6 @@
 #ifndef TRAC_API_LIMITS_H
 #define TRAC_API_LIMITS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define LIMITS_CONNECTIONS 64

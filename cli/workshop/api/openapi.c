@@ -6,7 +6,17 @@
 #include "cli/workshop/api/event_schema.h"
 #include "cli/workshop/api/route.h"
 
-extern const char api_openapi_parts[]; /* see api.mk */
+/* The handwritten parts of the document, as one JSON array. */
+static const char api_openapi_parts[] = {
+#embed "devices.json" prefix('[', ) suffix(, ',', )
+#embed "documents.json" suffix(, ',', )
+#embed "events.json" suffix(, ',', )
+#embed "lists.json" suffix(, ',', )
+#embed "names.json" suffix(, ',', )
+#embed "openapi.json" suffix(, ',', )
+#embed "reports.json" suffix(, ',', )
+#embed "requests.json" suffix(, ']', 0)
+};
 
 static json_t *parameter_schema(const struct api_parameter *p)
 {

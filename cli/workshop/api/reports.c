@@ -8,7 +8,9 @@
 #include "cli/workshop/files/agent.h"
 #include "cli/workshop/import/import.h"
 
-extern const char api_shredos_script[]; /* shredos.sh; see api.mk */
+static const uint8_t shredos_script[] = {
+#embed "shredos.sh"
+};
 
 static int reply_to_agent(struct api_call *call, const struct agent_request *request,
 			  struct fault *f)
@@ -91,8 +93,7 @@ const struct api_route api_route_put_report = {
 
 static int handle_script(struct api_call *call, struct fault *f)
 {
-	const struct span script = { (const uint8_t *)api_shredos_script,
-				     strlen(api_shredos_script) };
+	const struct span script = { shredos_script, sizeof shredos_script };
 	return api_respond(call, 200, "text/plain", script, f);
 }
 

@@ -55,7 +55,8 @@ static void write_notes(struct visit *v, const json_t *notes)
 	html(v, "<p>%s</p>\n", _("These notes are on the person's devices. Tick those to delete."));
 	for (size_t i = 0; i < json_array_size(notes); i++) {
 		const json_t *note = json_array_get(notes, i);
-		html(v, "<label class=\"check\"><input type=\"checkbox\" name=\"%s\" value=\"1\"%s> ",
+		html(v,
+		     "<label class=\"check\"><input type=\"checkbox\" name=\"%s\" value=\"1\"%s> ",
 		     text_in(note, "field"),
 		     json_is_true(json_object_get(note, "personal")) ? " checked" : "");
 		html_text(&v->page, text_in(note, "device"));

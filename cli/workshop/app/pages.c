@@ -15,6 +15,14 @@
 #include "cli/workshop/app/page_settings.h"
 #include "cli/workshop/app/page_tokens.h"
 
+/* web.mk joins the scripts of app/ and web/. Only early.js is loaded before the page. */
+static const char web_script[] = {
+#embed "gen/cli/workshop/web/script.js" suffix(, 0)
+};
+static const char web_early[] = {
+#embed "../web/early.js" suffix(, 0)
+};
+
 /* Pages ask for this while they are open, and when they are left (here.js). */
 static int web_here(struct visit *v, struct fault *f)
 {

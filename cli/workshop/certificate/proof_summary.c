@@ -12,7 +12,7 @@ static const char *const finding[] = {
 	"left",   "unknown", "failed", "doubt",   "level",  "lost",
 	"absent", "on_way",  "back",   "waiting", "serial", "disputed",
 };
-_Static_assert(sizeof finding / sizeof *finding == TROUBLES, "each finding needs a name");
+static_assert(sizeof finding / sizeof *finding == TROUBLES, "each finding needs a name");
 
 void proof_summary_write(const struct donation *p, unsigned claimed, struct buffer *out)
 {

@@ -152,8 +152,8 @@ const struct verb verb_report = {
 		"   [{\"id\", \"unit\", \"period\": VALUE, \"earlier\": VALUE}],\n"
 		" \"costs\": [{\"id\", \"unit\", \"before_tax\": VALUE, \"with_tax\": VALUE}],\n"
 		" \"confidential\": bool,\n"
-		" \"months\", \"workshops\", and \"communes\" or \"departments\": [{\"id\", \"unit\", \"given\": VALUE,\n"
-		"   \"low_income\": VALUE, \"given_earlier\": VALUE}],\n"
+		" \"months\", \"workshops\", and \"communes\" or \"departments\": [{\"id\", \"unit\",\n"
+		"   \"given\": VALUE, \"low_income\": VALUE, \"given_earlier\": VALUE}],\n"
 		" \"prescribers\": [{\"id\", \"unit\", \"name\", \"requests_met\": VALUE}]}\n"
 		"VALUE: {\"value\": string or null,\n"
 		"   \"status\": \"exact\", \"at_least\", \"unknown\" or \"secret\"}",

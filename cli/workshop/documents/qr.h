@@ -2,7 +2,6 @@
 #ifndef TRAC_DOCUMENTS_QR_H
 #define TRAC_DOCUMENTS_QR_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "proto/base/bytes.h"

@@ -3,8 +3,6 @@
 #ifndef TRAC_FILES_DATE_ORDER_H
 #define TRAC_FILES_DATE_ORDER_H
 
-#include <stdbool.h>
-
 /* The values are bits. The order of a column is the OR of what its dates show. */
 enum date_order {
 	DATES_UNDECIDED = 0,

@@ -120,7 +120,7 @@ struct tab {
 
 /* The devices of a row. Each after the first gets a further line, which list_row_number() omits. */
 struct list_parts {
-	unsigned next, serials;      /* the next one; the number of those in the cell of serial numbers */
+	unsigned next, serials;      /* the next one; how many the cell of serial numbers has */
 	bool has_screen, is_screen;  /* One more is a screen; and it is the current one. */
 	char *serial;                /* in that cell */
 	char *cell[CSV_COLUMNS_MAX]; /* those of the row */

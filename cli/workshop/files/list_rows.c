@@ -547,7 +547,9 @@ static int find_row(struct list *l, struct fault *f)
 			l->totals++;
 			continue;
 		}
-		int titles = rc <= 0 ? 0 : row_is_titles(l) || skip_heading(l) ? 1 : begin_table(l, f);
+		int titles = 0;
+		if (rc > 0)
+			titles = row_is_titles(l) || skip_heading(l) ? 1 : begin_table(l, f);
 		titles = rc > 0 && !titles ? skip_headline(l, f) : titles;
 		if (titles < 0)
 			return -1;

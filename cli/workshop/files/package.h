@@ -6,7 +6,6 @@
 #ifndef TRAC_FILES_PACKAGE_H
 #define TRAC_FILES_PACKAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -2,8 +2,6 @@
 #ifndef TRAC_FILES_SHREDOS_H
 #define TRAC_FILES_SHREDOS_H
 
-#include <stdbool.h>
-
 /* True if the path is that of a boot file, setting or diagnostic log of ShredOS. None of them
  * describes a wipe. Only the path is examined, because the kernel is too large to be read. */
 bool shredos_is_own_file(const char *path);

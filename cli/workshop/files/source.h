@@ -6,7 +6,6 @@
 #ifndef TRAC_FILES_SOURCE_H
 #define TRAC_FILES_SOURCE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -2,8 +2,6 @@
 #ifndef TRAC_FILES_TITLE_H
 #define TRAC_FILES_TITLE_H
 
-#include <stdbool.h>
-
 #include "proto/event/kind.h"
 
 /* How the cells of a column are read. */

@@ -389,7 +389,8 @@ static bool is_due(const struct import_file *file)
 		return false;
 	if (file->found.is_wipe_log)
 		return file->state == FILE_UNREAD;
-	return file->found.wipe_count && (file->state == FILE_RECORDED || file->state == FILE_KNOWN);
+	return file->found.wipe_count
+	       && (file->state == FILE_RECORDED || file->state == FILE_KNOWN);
 }
 
 static int record_file(struct import *i, unsigned number, struct fault *f)

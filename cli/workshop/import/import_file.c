@@ -241,7 +241,7 @@ int import_wait(struct import *i, struct import_file *file, unsigned line, const
 		return 0;
 	}
 	if (i->group)
-		return fault_copy(f, FAULT_INPUT, what->text); /* The report is then recorded alone. */
+		return fault_copy(f, FAULT_INPUT, what->text); /* It is then recorded alone. */
 	/* The doubt may come from a lost request, which no person can answer. */
 	if (client_check_operation(f) < 0)
 		return -1;

@@ -475,8 +475,8 @@ static int ask_change_donor(struct list_plan *i, const struct fields *l, const c
 	snprintf(ask, sizeof ask, _("This list is already recorded with the donor %s. Change the "
 				    "donor to %s?"), other, fields_value(l, "donor"));
 	question_add(i, (struct list_question){
-		MAP_CHANGE_DONOR, has_serials && !i->request->is_attended ? NEED_NOTHING : NEED_ANSWER,
-		ask,
+		MAP_CHANGE_DONOR,
+		has_serials && !i->request->is_attended ? NEED_NOTHING : NEED_ANSWER, ask,
 		_("Answer yes to replace the recorded donor with the donor that you have just "
 		  "specified. Each device still counts as received once. If you answer no, nothing "
 		  "changes."), .choices = choices_of("yes", _("yes"), "no", _("no"), NULL) });
@@ -1024,7 +1024,8 @@ void old_rows_see(struct list_plan *i, const struct fields *l)
 	const unsigned names = i->known.olds ? names_of(l, name) : 0;
 	for (unsigned k = 0; k < i->known.olds; k++) {
 		struct old_row *old = &i->known.old[k];
-		const bool is_place = !old->names && old->is_of_file && old->line == i->list.csv.row_line;
+		const bool is_place =
+			!old->names && old->is_of_file && old->line == i->list.csv.row_line;
 		if (!old->is_done && (is_place || is_named(old, name, names)))
 			old->is_done = row_agrees(i, old, l, is_place);
 	}

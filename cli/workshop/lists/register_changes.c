@@ -74,7 +74,7 @@ static const struct tracked {
 	{ "system", ARRIVAL, .is_of_row = true },
 };
 #define TRACKED (sizeof tracked / sizeof *tracked)
-_Static_assert(TRACKED <= OWN_FAMILY, "a bit for each field");
+static_assert(TRACKED <= OWN_FAMILY, "a bit for each field");
 enum { DATE, KIND, MODE, NATURE, RESULT, DISKS, DISKLESS, DONOR, DONOR_TYPE, DEVICE_TYPE };
 
 /* --- the columns of the list --- */

@@ -275,7 +275,7 @@ static const struct life_line *find_arrival(const char *member, const struct lif
 			arrival = line;
 		if (step == ROW_ARRIVAL || step == ROW_RETURN)
 			has_ended = false;
-		/* An earlier import of this row has recorded its exit, perhaps with another date. */
+		/* An earlier import of this row has recorded its exit, perhaps on another day. */
 		else if (step == ROW_EXIT && line_day(line) < day)
 			has_ended = !line_has_mark(line, ROW_EXIT)
 				    && !event_id_is_of_copy(line_id(line));

@@ -69,7 +69,8 @@ static void write_columns(const struct list_plan *i, enum passed why, const char
 	for (unsigned k = 0; k < i->list.columns; k++) {
 		const struct column *c = &i->list.column[k];
 		if (!c->passed || !c->filled || c->passed == PASSED_NOTE || c->passed == PASSED_LOCK
-		    || c->passed == PASSED_DISK || c->passed == PASSED_PART || column_has_donor_names(c)
+		    || c->passed == PASSED_DISK || c->passed == PASSED_PART
+		    || column_has_donor_names(c)
 		    || (c->passed == PASSED_KIND) != (why == PASSED_KIND))
 			continue;
 		write_format(&titles, "%s%s", titles.used ? ", " : "",

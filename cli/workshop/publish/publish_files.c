@@ -87,8 +87,8 @@ static const struct about {
 	  "^(pays|region|departement|inconnu)$", "departement" },
 	{ "territoire_code", "string", "Code du territoire",
 	  "Code INSEE du département : celui du "
-	  "bénéficiaire pour les ménages modestes, sinon celui de l'atelier ; R76 : la région 76 ; FR : tout le réseau ; "
-	  "ND : non renseigné.",
+	  "bénéficiaire pour les ménages modestes, sinon celui de l'atelier ; R76 : la région 76 ; "
+	  "FR : tout le réseau ; ND : non renseigné.",
 	  CODE_FORM, "31" },
 	{ "territoire_nom", "string", "Territoire", "Nom du territoire.", NULL, "Haute-Garonne" },
 	{ "region_nom", "string", "Région", "Région du département ; vide pour tout le réseau.",

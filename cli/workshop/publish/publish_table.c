@@ -322,7 +322,8 @@ static bool household_sum(const struct published_line *line, unsigned number, un
 	bool has_any = false;
 	for (unsigned i = 0; i < p->told_count; i++) {
 		const struct household_told *t = &p->household[i];
-		if (t->months != months || t->month < line->from || t->month + months - 1 > line->to)
+		if (t->months != months || t->month < line->from
+		    || t->month + months - 1 > line->to)
 			continue;
 		has_any = true;
 		out->counted += strcmp(t->place, out->place) ? 0 : t->of[number];

@@ -34,7 +34,7 @@ struct word {
 	uint64_t done, total, count;
 	struct fault fault;
 };
-_Static_assert(sizeof(struct word) <= 4096, "a word is written at once");
+static_assert(sizeof(struct word) <= 4096, "a word is written at once");
 
 static void word_send(int pipe, const struct word *w)
 {

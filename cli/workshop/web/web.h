@@ -26,7 +26,6 @@
 
 #include <jansson.h>
 #include <limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cli/core/fields/fields.h"
@@ -150,8 +149,6 @@ struct web_page {
 	enum web_where where;
 	int (*show)(struct visit *v, struct fault *f);
 };
-/* All .js files of app/ and web/, compiled in; early.js is loaded before the page is. */
-extern const char web_script[], web_early[];
 
 /* The callbacks through which the server reaches the application. */
 struct web_app {

@@ -14,10 +14,6 @@ $(BUILD)/gen/$(ASSETS)/whole.css: $(ASSETS)/style.css $(ASSETS)/hub.css \
 		$(BUILD)/gen/$(ASSETS)/icons.css
 	$(Q)cat $^ >$@
 
-$(BUILD)/obj/daemon/pages/assets.o: $(BUILD)/gen/$(ASSETS)/whole.css $(ASSETS)/logo.svg $(FONT)
-$(BUILD)/obj/daemon/pages/assets.o: CPPFLAGS += -DASSET_FONT='"$(FONT)"' \
-	-DASSET_STYLE='"$(BUILD)/gen/$(ASSETS)/whole.css"'
-# The labels of the assembler are local, so link-time optimization must not split this file.
-$(BUILD)/obj/daemon/pages/assets.o: WARNINGS += -fno-lto
-# ccache does not notice when a file that the assembler includes has changed.
-$(BUILD)/obj/daemon/pages/assets.o: export CCACHE_DISABLE = 1
+WITH_ASSETS = $(BUILD)/obj/daemon/pages/assets.o check-clang lint
+$(WITH_ASSETS): $(BUILD)/gen/$(ASSETS)/whole.css $(FONT)
+$(WITH_ASSETS): CPPFLAGS += -DASSET_FONT='"$(FONT)"'

@@ -9,6 +9,7 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 
+# openapi-typescript does not work with later versions of TypeScript.
 tools=$(realpath "$BUILD")/npm-typescript
 if ! installed node npm || { [ ! -x "$tools/node_modules/.bin/tsc" ] &&
 	! with_real_clock npm install --silent --no-save --no-audit --no-fund --prefix "$tools" \

@@ -84,6 +84,6 @@ settle
 tell beta 5CG8206AAA 05 received origin=network
 wipe beta 5CG8206AAA 06 success
 assert_json '[.warnings[].code] | index("foreign_disk") | not' trac beta record wiped 5CG8206AAA \
-	medium.serial=WD5CG8206AAA medium.type=hdd technique=overwrite tool=nwipe verification=full \
-	verification_result=success result=success date=2026-03-07 --json
+	medium.serial=WD5CG8206AAA medium.type=hdd technique=overwrite tool=nwipe \
+	verification=full verification_result=success result=success date=2026-03-07 --json
 check_all

@@ -80,7 +80,8 @@ device 9TXW004 '.data == "erased"'
 
 say "a row with two exits is refused, and a sale names its kind of price"
 list "N° de série;Date d'entrée;Vendu le;Recyclé le;Prix;Tarif" \
-	'9TXX001;05/01/2026;02/02/2026;03/02/2026;40;Normal' '9TXX002;05/01/2026;02/02/2026;;490;Normal'
+	'9TXX001;05/01/2026;02/02/2026;03/02/2026;40;Normal' \
+	'9TXX002;05/01/2026;02/02/2026;;490;Normal'
 map kind=history sales=column:Tarif sale_kind:Normal=market
 refused 65 'two exits' import
 device 9TXX002 'any(.events[]; .body.mode == "market_sale")'

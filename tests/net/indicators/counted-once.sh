@@ -41,7 +41,8 @@ has I25 5000 exact
 
 say "only a hand-over that could count makes I03 a lower bound"
 prepare 5CG3MARKET type=laptop
-exits 0 trac lac record made_available 5CG3MARKET recipient_type=final_user mode=market_sale price=300
+exits 0 trac lac record made_available 5CG3MARKET recipient_type=final_user \
+	mode=market_sale price=300
 has I03 1 exact
 prepare 5CG4NOTYPE
 exits 0 trac lac record given 5CG4NOTYPE public=low_income recipient='Zoé Vantroys'
@@ -61,7 +62,8 @@ has I03 2 exact
 
 say "a disputed arrival is no second collection"
 wait_for 60 "pont has the log of lac" knows_all pont lac
-exits 0 trac pont record received 5CG2REFUND maker=HP donor_type=company confirm=disputed,held_elsewhere
+exits 0 trac pont record received 5CG2REFUND maker=HP donor_type=company \
+	confirm=disputed,held_elsewhere
 wait_for 60 "the authority holds all" knows_all authority lac pont
 assert_json '.figures[0].numerator == 5' trac authority indicators I01 --json
 

@@ -78,7 +78,8 @@ wait_for 30 "the device has a public page" label_page
 } >"$WORK/answers/said"
 [ "$(grep -c "$given" "$WORK/answers/said")" -ge 8 ] || fail "hardly anything was told of that device"
 sed -i '/"intermediary"/d' "$WORK/answers/said"
-if grep -Eio '"public":|public: |ccas|low.income|priority|prescri|revenu|"need' "$WORK"/answers/*; then
+if grep -Eio '"public":|public: |ccas|low.income|priority|prescri|revenu|"need' \
+	"$WORK"/answers/*; then
 	fail "others read for whom the device was"
 fi
 

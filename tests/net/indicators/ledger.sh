@@ -21,9 +21,14 @@ ledger() { LD_PRELOAD=$LATE tests/net/indicators/ledger.py "$@"; }
 round_of() { private_sql "$1" "SELECT value FROM facts WHERE name = 'totals-round'"; }
 has_new_round() { [ "$(round_of "$1")" != "${round[$1]:-}" ]; }
 # public HUB: prints the year's number on the pages of that hub
-public() { visit "${site[$1]}/years.csv?period=$year&department=" | awk -F, 'NR == 2 { print $2 }'; }
+public() {
+	visit "${site[$1]}/years.csv?period=$year&department=" | awk -F, 'NR == 2 { print $2 }'
+}
 is_public() { [ "$(public "$1")" ]; }
-reported() { trac east report --year "$year" --json "${@:2}" | jq -r ".figures[] | select(.id == \"$1\").period.value"; }
+reported() {
+	trac east report --year "$year" --json "${@:2}" |
+		jq -r ".figures[] | select(.id == \"$1\").period.value"
+}
 
 # settle SHOP...: waits until the servers that run hold all that these workshops have recorded
 settle() {

@@ -59,7 +59,8 @@ hubs_count() {
 # shellcheck disable=SC2016  # $truth belongs to jq
 law() {
 	wait_for 60 "$1" hubs_count \
-		'.numerator <= $truth and (.status != "exact" or .numerator == $truth)' lille authority
+		'.numerator <= $truth and (.status != "exact" or .numerator == $truth)' \
+		lille authority
 }
 hub_shows() {
 	wait_for 60 "the hub shows $2 $1" hubs_count ".numerator == $1 and .status == \"$2\"" lille

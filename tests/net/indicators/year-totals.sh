@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # A year whose months 1.5.0 has published as secret gains its remainders after the upgrade. The open
 # data, the pages and public reports agree, and so do the hubs, also after a restore. Nothing is
-# published while a hub is absent. Hand-overs without a département count in their workshop's, except
-# in the months that were reported before.
+# published while a hub is absent. Hand-overs without a département count in their workshop's,
+# except in the months that were reported before.
 # area: indicators
 # cost: waiting
 set -euo pipefail

@@ -13,8 +13,8 @@
 #define POLL_MS 20
 
 /* NOLINTBEGIN(bugprone-reserved-identifier): the linker requires these names */
-__typeof__(job_init) __real_job_init, __wrap_job_init;
-__typeof__(child_init) __real_child_init, __wrap_child_init;
+typeof(job_init) __real_job_init, __wrap_job_init;
+typeof(child_init) __real_child_init, __wrap_child_init;
 /* NOLINTEND(bugprone-reserved-identifier) */
 
 static const char *home;

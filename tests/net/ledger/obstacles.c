@@ -7,7 +7,6 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <limits.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -16,7 +15,7 @@
 
 /* Declares `real`, the C library's version of a function. */
 #define FIND_REAL(name) \
-	__typeof__(name) *real; \
+	typeof(name) *real; \
 	*(void **)&real = dlsym(RTLD_NEXT, #name)
 
 static bool fails(int fd, const char *obstacle, int error)

@@ -8,7 +8,9 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 
 in_terminal() { script -qec "'$BIN/trac' --home '$WORK/authority' $1" /dev/null <<<"$2"; }
-key_of() { trac authority members --json | jq -r '.members[] | select(.name == "lac") | .sign_key'; }
+key_of() {
+	trac authority members --json | jq -r '.members[] | select(.name == "lac") | .sign_key'
+}
 
 say "public pages need only http_public"
 trac server init authority --network "$NETWORK" --name server --listen 127.0.0.1:7500 \

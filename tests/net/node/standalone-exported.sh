@@ -35,8 +35,8 @@ field_is new own_size "$size" || fail "a second import has recorded events"
 events_of new | grep -v identity_linked | diff <(events_of old) - || fail "the events differ"
 devices() {
 	trac "$1" export devices -q |
-		jq -cS '{state, data, ids: [.identifiers[] | if .kind == "asset_tag" then .kind else .value end]
-			| sort}' | sort
+		jq -cS '{state, data, ids: [.identifiers[]
+			| if .kind == "asset_tag" then .kind else .value end] | sort}' | sort
 }
 diff <(devices old) <(devices new) || fail "the devices differ"
 

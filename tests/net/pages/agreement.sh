@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # After random histories, the page of a label, the application and trac show agree.
 # usage: agreement.sh [SEED [COUNT]]
-# area: pages web
+# area: pages
 # cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A device's page has the maker and the model of its arrival, and the wipe before a repair. The pages
-# show a new workshop as new, a renamed one by its new name, and a closed one as closed.
+# A device's page has the maker and the model of its arrival, and the wipe before a repair. The
+# pages show a new workshop as new, a renamed one by its new name, and a closed one as closed.
 # area: pages
 # cost: light
 set -euo pipefail

@@ -19,12 +19,12 @@ enum { WRITE = 'w', FLUSH = 'f', OTHER = 'o' };
 
 /* Declares `real`, the C library's version of a function. */
 #define FIND_REAL(name) \
-	__typeof__(name) *real; \
+	typeof(name) *real; \
 	*(void **)&real = dlsym(RTLD_NEXT, #name)
 
 static void send_report(int monitor, char kind, int fd)
 {
-	_Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof fd)] = { 0 };
+	alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof fd)] = { 0 };
 	struct iovec part = { &kind, 1 };
 	struct msghdr message = { .msg_iov = &part, .msg_iovlen = 1 };
 	if (kind == FLUSH) {

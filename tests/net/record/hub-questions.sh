@@ -46,7 +46,8 @@ exits 0 trac pont record received 5CG7O12345 maker=HP type=laptop date=2026-03-0
 settle
 { say kind,serial,type && serials 5CE | sed 's/.*/received,&,laptop/'; } >"$WORK/list.csv"
 say received,5CG7012345,laptop >>"$WORK/list.csv"
-refused 65 'looks like the known device 5CG7O12345' trac lac import --date 2026-03-02 "$WORK/list.csv"
+refused 65 'looks like the known device 5CG7O12345' \
+	trac lac import --date 2026-03-02 "$WORK/list.csv"
 
 say "an arrival under a replaced number"
 exits 0 trac lac record received 5CG3000BB7 maker=HP type=laptop date=2026-03-01

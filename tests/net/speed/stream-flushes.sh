@@ -61,7 +61,8 @@ check "new donors" 100 record -q - <"$WORK/lines"
 mkdir "$WORK/logs"
 for serial in $(jq -r .serial "$WORK/lines"); do
 	sed "s/5CG8TSTS01/$serial/; s/S3TSTS01/S3T$serial/" \
-		tests/vectors/benches/shredos-stick/nwipe_log_20261201-100000.txt >"$WORK/logs/$serial.txt"
+		tests/vectors/benches/shredos-stick/nwipe_log_20261201-100000.txt \
+		>"$WORK/logs/$serial.txt"
 done
 FILES=100 check "logs of nwipe" 200 import -q "$WORK/logs"
 check_all

@@ -247,7 +247,7 @@ static void add_rounded(struct world *w, const struct disclosure_part *part, uns
 				       most > truth ? most : truth);
 }
 
-/* Returns the last edition before another one in which a table got a row of that month and place. */
+/* Returns the last earlier edition in which a table got a row of that month and place. */
 static unsigned last_row(const struct households *h, unsigned month, const char *code,
 			 unsigned before)
 {
@@ -266,7 +266,8 @@ static struct disclosure_part part_of_row(const struct world *w, const struct ho
 {
 	const unsigned first = counted_in(w, month - JANUARY), edition = r->kept - JANUARY;
 	const unsigned late = last_row(&w->tables.of[TABLE_OF_LATE], month, r->place, edition);
-	const unsigned year = last_row(&w->tables.of[TABLE_OF_YEARS], JANUARY + 11, r->place, edition);
+	const unsigned year =
+		last_row(&w->tables.of[TABLE_OF_YEARS], JANUARY + 11, r->place, edition);
 	const unsigned since = year >= first && year > 0 ? year : late;
 	if (edition == first)
 		return make_part(0, 0, month, r->place);

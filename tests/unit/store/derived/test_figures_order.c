@@ -203,7 +203,8 @@ static void arrive(const char *what, enum arrival arrival)
 		must_equal(first.store, second.store, arrival == ARRIVE_DELAYED, what, seed);
 		assert_int_equal(figures_discard(second.store, &f), 0);
 		fold(&second, true);
-		must_equal(first.store, second.store, arrival == ARRIVE_DELAYED, "folded anew", seed);
+		must_equal(first.store, second.store, arrival == ARRIVE_DELAYED, "folded anew",
+			   seed);
 		world_end(&w);
 		copy_close(&first);
 		copy_close(&second);

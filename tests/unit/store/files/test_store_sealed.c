@@ -15,7 +15,7 @@
 /* Size of the last message with its authentication tag. */
 #define LAST_BYTES 21
 
-static const uint8_t salt[SEALED_SALT_SIZE] = "one for the test";
+[[gnu::nonstring]] static const uint8_t salt[SEALED_SALT_SIZE] = "one for the test";
 static const char *const secret[] = { "keys/sign.key", "" };
 #define SECRETS (sizeof secret / sizeof *secret)
 
