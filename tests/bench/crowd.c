@@ -50,6 +50,7 @@ static void greet(struct guest *g, const uint8_t digest[32])
 	struct gossip m = { .type = GOSSIP_GREETING };
 
 	m.greeting.version = GOSSIP_VERSION;
+	m.greeting.instance = instance_of(0, false);
 	m.greeting.scope = SCOPE_ALL;
 	snprintf(m.greeting.network, sizeof m.greeting.network, "%s", g->crowd->network);
 	memcpy(m.greeting.member, g->name, sizeof g->name);

@@ -85,5 +85,5 @@ if (from) {
 	process.exit(0)
 }
 const given = await peer.give([...events(readFileSync(0))])
-const sink = spawn(process.execPath, [process.argv[1], npm, system, folder, JSON.stringify(given)], { stdio: "inherit" })
+const sink = spawn(process.execPath, [...process.execArgv, process.argv[1], npm, system, folder, JSON.stringify(given)], { stdio: "inherit" })
 sink.on("exit", code => process.exit(code ?? 1))

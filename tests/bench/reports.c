@@ -31,7 +31,7 @@ static void add_hand_over(struct stated *sums, const struct course *course, unsi
 	stated_add(sums, &c, -1);
 	c.counter = COUNT_DISTRIBUTED;
 	c.device_type = (uint8_t)course->type;
-	c.detail = 0;
+	c.detail = DIST_INCOMPLETE;
 	stated_add(sums, &c, -1);
 	course_destination(course, c.destination);
 	c.public = (uint8_t)course_public(course);

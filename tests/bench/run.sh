@@ -153,8 +153,8 @@ replicate_npm() {
 	"$BENCH/client" events "$round" $NPM_EVENTS >"$WORK/events"
 	for system in hypercore ssb; do
 		mkdir "$WORK/$system"
-		take "$system.replicate" node tests/bench/peer_node.mjs "$NPM" "$system" \
-			"$WORK/$system" <"$WORK/events"
+		take "$system.replicate" node --no-warnings tests/bench/peer_node.mjs "$NPM" \
+			"$system" "$WORK/$system" <"$WORK/events"
 		rm -r "${WORK:?}/$system"
 	done
 }
@@ -335,6 +335,7 @@ measure_hub() {
 	start national
 	trac national indicators --quiet >/dev/null
 	put tracd.recount.per_s $((HUB_EVENTS * 1000000 / (${EPOCHREALTIME/[.,]/} - began)))
+	trac national indicators send --yes --quiet
 	# Only the reports contain the households of the seeded workshops.
 	assert_json '.figures[0].numerator > 0' trac national indicators I03 --member w1 --json
 	"$BIN/tracd-sql" --home "$home" --once
@@ -347,9 +348,10 @@ measure_hub() {
 	done
 }
 
+# ssb-db2 requires version 6 of secret-stack.
 [ -d "$NPM/node_modules/ssb-db2" ] ||
 	npm install --silent --no-save --no-audit --no-fund --prefix "$NPM" hypercore@11.43.2 \
-		ssb-db2@8.1.0 ssb-ebt@9.1.2 secret-stack@8.1.0 \
+		ssb-db2@8.1.0 ssb-ebt@9.1.2 secret-stack@6.4.2 \
 		ssb-keys@8.5.0 ssb-caps@1.1.0 >&2 ||
 	say "bench: npm cannot install Hypercore and ssb-db2, so they are not measured" >&2
 [ "${BENCH_COUCHDB:-}" ] ||
