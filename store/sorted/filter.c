@@ -111,6 +111,12 @@ static const uint8_t *line_find(struct txn *t, struct run *r, const struct filte
 	return page ? page + line_at(k) : all;       /* a damaged one says nothing */
 }
 
+void filters_prefetch(struct txn *t, struct run *run, unsigned count, const struct filter_key *k)
+{
+	for (unsigned i = 0; i < count; i++)
+		__builtin_prefetch(line_find(t, &run[i], k));
+}
+
 bool filter_may_have(struct txn *t, struct run *r, const struct filter_key *k)
 {
 	const uint8_t *line = line_find(t, r, k);

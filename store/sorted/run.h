@@ -63,6 +63,8 @@ void filter_set(uint8_t page[FILTER_PAGE], const struct filter_key *k);
 bool filter_may_have(struct txn *t, struct run *r, const struct filter_key *k);
 /* What sorted_mentions() tells, of this run; 3 stands for more. */
 unsigned filter_mentions(struct txn *t, struct run *r, const struct filter_key *event);
+/* Requests the lines of these filters together, because a large store waits mostly for memory. */
+void filters_prefetch(struct txn *t, struct run *run, unsigned count, const struct filter_key *k);
 
 /* --- reading one (run_read.c) --- */
 

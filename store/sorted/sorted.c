@@ -19,6 +19,8 @@ void sorted_begin_over(struct sorted_walk *w, struct run *run, unsigned count,
 	const struct filter_key key = has_key ?
 		filter_key(prefix.data[0], get_u64(prefix.data + 1)) : (struct filter_key){ 0 };
 	*w = (struct sorted_walk){ .prefix = prefix };
+	if (has_key)
+		filters_prefetch(t, run, count, &key);
 	for (unsigned i = 0; i < count; i++) {
 		if (has_key && !filter_may_have(t, &run[i], &key))
 			continue;
@@ -86,6 +88,7 @@ unsigned sorted_mentions(struct runs *r, struct txn *t, uint64_t id)
 	const struct filter_key key = filter_key(SORTED_TIMED, id);
 	unsigned found = 0;
 	runs_read(r, t);
+	filters_prefetch(t, r->run, r->count, &key);
 	for (unsigned i = 0; i < r->count && found < 2; i++)
 		found += filter_mentions(t, &r->run[i], &key);
 	return found;

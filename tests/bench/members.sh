@@ -33,3 +33,12 @@ make_invited_network() {
 	joined inviter
 	stop inviter
 }
+
+cpu_ticks() { awk '{ print $14 + $15 }' "/proc/$(pid_of "$1")/stat"; }
+# is_resting NAME: true if that node has no background work
+is_resting() {
+	local before
+	before=$(cpu_ticks "$1")
+	sleep 0.2
+	(($(cpu_ticks "$1") - before <= 1)) && field_is "$1" catching_up false
+}

@@ -22,13 +22,6 @@ finish() {
 trap finish EXIT
 ((EVENTS >= 10000)) || fail "BENCH_EVENTS must be at least 10000, so that devices have all events"
 
-cpu_ticks() { awk '{ print $14 + $15 }' "/proc/$(pid_of "$1")/stat"; }
-is_resting() {
-	local before
-	before=$(cpu_ticks "$1")
-	sleep 0.2
-	(($(cpu_ticks "$1") - before <= 1)) && field_is "$1" catching_up false
-}
 # settle NAME: waits until that node and the disk are idle
 settle() {
 	wait_for $((EVENTS / 1000)) "$1 has no background work" is_resting "$1"

@@ -71,6 +71,9 @@ step "$EVENTS events are made"
 "${YEAR[@]}" seed "$NETWORK" "$WORK/carrier" "$WORK/crowd" "$EVENTS"
 "${YEAR[@]}" truth "$EVENTS" | in_order >"$WORK/truth"
 start carrier
+# A peer that has held the logs for long would not take a core from the hub to index them.
+step "the carrier indexes them"
+wait_for $((EVENTS / 5000 + 60)) "the carrier has no background work" is_resting carrier
 
 step "an empty hub fetches them"
 began=$(date +%s%N)

@@ -119,8 +119,10 @@ size_t text_width(const char *text, size_t size)
 
 char text_take_plain(const char **at)
 {
-	unsigned size;
-	utf8proc_int32_t part[4] = { (utf8proc_int32_t)character_at(*at, &size) };
+	unsigned size = 1;
+	utf8proc_int32_t part[4] = { (uint8_t)**at };
+	if (part[0] >= 0x80)
+		part[0] = (utf8proc_int32_t)character_at(*at, &size);
 	*at += size;
 	if (size > 1)
 		utf8proc_decompose_char(part[0], part, 4, UTF8PROC_DECOMPOSE, NULL);
