@@ -265,7 +265,7 @@ const struct verb verb_stock = {
 	.json = "{\"held\": N, \"with_data\": N, \"doubtful\": N, \"in_repair\": N,\n"
 		" \"stages\": [{\"stage\", \"count\": N, \"with_data\": N, \"unknown\": N, \"days\": N}],\n"
 		" \"found\": N, \"totals\": {\"sold\": N, \"price_cents\": N, \"unpriced\": N,\n"
-		"   \"reported\": N, \"reported_cents\": N, \"not_counted\": N},\n"
+		"   \"reported\": N, \"reported_cents\": N, \"not_counted\": N} or null,\n"
 		" \"devices\": [{\"device\", \"type\", \"brand\", \"model\", \"stage\", \"data\",\n"
 		"   \"since\": time, \"days\": N, \"lot\", \"reference\", \"in_repair\": bool,\n"
 		"   \"locked\": bool, \"below_level\": bool, \"donor\", \"donor_type\", \"grade\",\n"

@@ -31,8 +31,10 @@
 #define PART_MAX 512
 /* Bounds the memory for sorting to about 100 MB. */
 #define SKIP_MAX 500000
-/* Encrypted hand-overs that one request may read. Nothing is recorded in the meantime. */
-#define DECRYPTED_MAX 20000
+/* Encrypted hand-overs that one request may read, in about a second. Nothing is recorded meanwhile. */
+#define DECRYPTED_MAX 100000
+/* A longer list has totals of sales only if it was narrowed, because it is an everyday page. */
+#define TOTALLED_MAX 10000
 #define DONOR_NAMES_MAX 64
 /* Events that the filters of one request may read, which takes about a second. */
 #define FILTERED_EVENTS_MAX 200000
@@ -71,6 +73,7 @@ struct list {
 	Trac__Stage stage[STAGES];
 	uint64_t in_view[VIEWS], at_step[STEPS];
 	uint64_t total, wanted; /* all devices, and those whose class passes the filters */
+	uint64_t hidden_ways; /* wanted hand-overs whose mode is private */
 	unsigned decrypted, examined, filtered_events;
 	held_visit *visit_placed;
 	const char *shelf_read; /* the shelf whose devices are being read */
@@ -499,6 +502,7 @@ static void count_class(void *ctx, const struct held *class, uint64_t count, uin
 	(void)cents;
 	w->total += count;
 	w->wanted += class_matches(w, class) ? count : 0;
+	w->hidden_ways += class->class.way == WAY(UNKNOWN) && class_matches(w, class) ? count : 0;
 	if (w->listed || (class->class.type == HELD_DISK) != w->asked->disks)
 		return;
 	for (unsigned i = 0; i < VIEWS; i++)
@@ -523,7 +527,7 @@ static bool take_device(void *ctx, const struct held *h)
 		return false;
 	if (!device_matches(w, h))
 		return !w->fault.code;
-	const bool needs_way = w->asked->way || (!w->listed && w->decrypted < DECRYPTED_MAX / 2);
+	const bool needs_way = w->asked->way || (!w->listed && !w->reply.omits_sales);
 	const struct held whole = needs_way ? complete_way(w, h) : *h;
 	if (!w->asked->way || w->asked->way == whole.class.way) {
 		add_totals(w, &whole, 1, whole.price_cents);
@@ -585,7 +589,7 @@ static bool needs_scan(const struct list *w, const struct held *class)
 {
 	const Trac__StockRequest *q = w->asked;
 	if (q->n_fact || q->words || q->view == VIEW(INCOMPLETE)
-	    || (class->class.way == WAY(UNKNOWN) && !q->codes))
+	    || (class->class.way == WAY(UNKNOWN) && !q->codes && !w->reply.omits_sales))
 		return true;
 	if (has_period(q))
 		return q->order != ORDER(SINCE) || q->descending || q->has_from_ms
@@ -701,6 +705,8 @@ static void choose_devices(struct list *w)
 	const struct held_range by_serial = { HELD_BY_SERIAL, NULL, q->descending,
 					      q->has_after ? &w->after : NULL };
 	held_each_class(w->txn, count_class, w);
+	const bool is_narrowed = has_period(q) || q->way || q->lot || q->n_donor;
+	SET(&w->reply, omits_sales, !is_narrowed && !q->codes && w->hidden_ways > TOTALLED_MAX);
 	if (q->lot)
 		scan_names(w, HELD_BY_LOT, w->lots.hash, w->lots.count);
 	else if (q->n_donor)

@@ -225,8 +225,8 @@ class Browser(Server):
         expect(action, self.post('/act', act=act, device=device, id=action, **fields))
         return action
 
-    def sell(self, serial):
-        return self.act(serial, 'sold', person='Zoe Le Gall', mode='solidarity_sale',
+    def sell(self, serial, person='Zoe Le Gall'):
+        return self.act(serial, 'sold', person=person, mode='solidarity_sale',
                         public='low_income', recipient_type='final_user', department='31',
                         price_cents='25')
 
@@ -337,7 +337,8 @@ class Bench:
 
     def device_in_after_sales(self):
         serial = self.screen_in_stock()
-        self.sell(serial)
+        # A later sale to the same person would be questioned as a replacement.
+        self.browser.sell(serial, 'Yves Morvan')
         self.browser.act(serial, 'returned', reason='after_sales')
         return serial
 
@@ -432,7 +433,7 @@ FIXED = {
     'page /donors': page('/donors', 'Last donation'),
     'page /donors/DONOR': page('/donors/' + data.donor(2000), '200'),
     'page /device': page('/device/' + OLD, OLD),
-    'page /device, after-sales': lambda b: b.page('/device/' + b.device_in_after_sales(), 'Zoe'),
+    'page /device, after-sales': lambda b: b.page('/device/' + b.device_in_after_sales(), 'Yves'),
     'page /lots/LOT': page('/lots/' + urllib.parse.quote(data.lot(61)), data.serial(50)),
     'page /lots': page('/lots', 'href="/lots/don'),
     'page /acts': page('/acts', 'Undo'),
