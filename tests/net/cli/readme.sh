@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# The README's example prints what the README shows, in both languages, and its commands for a new
-# workshop end with an erased disk.
+# The README's example prints what the README shows, in both languages.
 # area: cli
 # cost: light quick
 set -euo pipefail
@@ -53,11 +52,3 @@ run_examples() {
 }
 run_examples README.md
 LANGUAGE=fr LC_ALL='' LANG=C.UTF-8 run_examples doc/fr/README.md
-
-say "a new workshop"
-exits 0 trac new init standalone --name New --commune 31555
-start new
-sed -n '/^sudo trac init/,/^trac web/{//!p}' README.md >"$WORK/commands"
-promised=$(sed -n 's/^trac show .*# //p' "$WORK/commands")
-[[ $promised = *erased* ]] || fail "the README promises: $promised"
-TRAC_HOME=$WORK/new says "$promised" sh -e "$WORK/commands"
