@@ -238,6 +238,8 @@ static void on_message(void *ctx, struct span bytes)
 	struct fault f = { 0 };
 	c->request = unpack(&trac__request__descriptor, bytes, UNPACK_STRICT, &f);
 	if (!c->request || check_version(c->request, &f) < 0) {
+		unpack_free(c->request);
+		c->request = NULL;
 		reply_refusal(&f, &c->call.reply);
 		send_reply(c, &c->call.reply);
 		return;

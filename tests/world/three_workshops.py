@@ -115,7 +115,7 @@ class Network:
             lines = "".join(json.dumps(e) + "\n" for w, e in events if w == workshop)
             if lines:
                 self.trac(workshop, "record", "-", lines=lines)
-        self.settle()
+                self.settle()
 
     def settle(self):
         deadline = time.monotonic() + 300

@@ -2,7 +2,7 @@
 # If trac and the running tracd have different versions, nothing is recorded and the message advises
 # a restart, which helps. `trac status` still works.
 # area: cli
-# cost: light
+# cost: light sanitized
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -9,7 +9,9 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-confirming never_received not_arrived already_gone foreign_disk
+# A mistyped serial number contradicts the history of the device that has it.
+confirming never_received not_arrived already_gone foreign_disk disputed not_counted \
+	held_elsewhere already_here still_away open_shipment leaves_again
 network alpha beta gamma
 PYTHONDONTWRITEBYTECODE=1 tests/world/three_workshops.py "$BIN" "$WORK" "${1:-0:40}" ||
 	fail "see above"
