@@ -73,7 +73,7 @@ struct list {
 	Trac__Stage stage[STAGES];
 	uint64_t in_view[VIEWS], at_step[STEPS];
 	uint64_t total, wanted; /* all devices, and those whose class passes the filters */
-	uint64_t hidden_ways; /* wanted hand-overs whose mode is private */
+	uint64_t hidden_ways;   /* wanted hand-overs whose mode is private */
 	unsigned decrypted, examined, filtered_events;
 	held_visit *visit_placed;
 	const char *shelf_read; /* the shelf whose devices are being read */

@@ -55,8 +55,7 @@ static const struct option_row option[] = {
 	     "03/04/2026") },
 	{ "encoding", 0, "NAME", false,
 	  N_("character encoding of a list from MS-DOS (CP850) or an old Mac (MACINTOSH)") },
-	{ "donor", 0, "SIRET", false,
-	  N_("donor of the devices, if the list does not name one") },
+	{ "donor", 0, "SIRET", false, N_("donor of the devices, if the list does not name one") },
 	{ "donor-name", 0, "NAME", false,
 	  N_("the donor's name; afterwards you can use this name with --donor and in the web "
 	     "application") },
