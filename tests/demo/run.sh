@@ -104,7 +104,8 @@ admit_members() {
 # record PERIOD WORKSHOP
 record() {
 	local wipes=$WORK/input/$1/wipes
-	exits 0 trac "$2" record --quiet - <"$WORK/input/$1/$2.jsonl"
+	# Generated names repeat, so a new household may resemble one with a device in after-sales.
+	exits 0 trac "$2" record --quiet --confirm may_replace - <"$WORK/input/$1/$2.jsonl"
 	[[ $2 != exempleville || ! -d $wipes ]] || exits 0 trac "$2" import "$wipes"
 }
 
