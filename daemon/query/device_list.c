@@ -31,7 +31,7 @@
 #define PART_MAX 512
 /* Bounds the memory for sorting to about 100 MB. */
 #define SKIP_MAX 500000
-/* Encrypted hand-overs that one request may read, in about a second without any recording. */
+/* Encrypted hand-overs that one request may read. Recording waits, for about a second. */
 #define DECRYPTED_MAX 100000
 /* A longer list has totals of sales only if it was narrowed, because it is an everyday page. */
 #define TOTALLED_MAX 10000
