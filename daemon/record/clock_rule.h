@@ -1,5 +1,5 @@
 /*
- * Decides how far the clock of this machine can be trusted (doc/spec/clocks.md). Pure: all facts
+ * Decides how far the clock of this machine can be trusted (doc/spec/protocol.md). Pure: all facts
  * are arguments.
  */
 #ifndef TRAC_RECORD_CLOCK_RULE_H

@@ -157,7 +157,7 @@ void relay_receive(struct replication *self, uint32_t link, const struct gossip 
 /* Opens a box that was sealed to this node's link key. */
 int relay_decrypt(const struct replication *self, struct span sealed, uint8_t *out);
 
-/* --- segments: bytes that only present members can read (doc/spec/usb.md) --- */
+/* --- segments: bytes that only present members can read (doc/spec/protocol.md) --- */
 
 /* With its framing, a segment of this size fits into one request. */
 #define SEGMENT_BODY_MAX (1024 * 1024)

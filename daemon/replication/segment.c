@@ -1,7 +1,7 @@
 /*
  * A segment: bytes that present members of the network can read, and nobody else. They are
  * encrypted with a key of their own, and that key is sealed for each member (daemon/common/seal.h).
- * doc/spec/usb.md has the format.
+ * doc/spec/protocol.md has the format.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /*
- * Replication by USB drive, for nodes without a network (doc/spec/usb.md).
+ * Replication by USB drive, for nodes without a network (doc/spec/protocol.md).
  *
  * A node leaves a file of encrypted segments on the drive. The first segment is a summary of what
  * it holds and wants, and the others have what other nodes lack. This subsystem owns only the

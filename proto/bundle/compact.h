@@ -1,7 +1,7 @@
 /*
  * The compact form of a bundle's entries, in which a hub answers a large lookup. It leaves out what
  * the asker can supply: the entries that it stores, and every hash that it can compute. The asker
- * expands it to an ordinary bundle, which it must then verify. doc/spec/bundle.md specifies the
+ * expands it to an ordinary bundle, which it must then verify. doc/spec/protocol.md specifies the
  * format. Pure.
  */
 #ifndef TRAC_BUNDLE_COMPACT_H

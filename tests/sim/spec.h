@@ -1,4 +1,4 @@
-/* Times and limits of the protocol, as doc/spec/protocol.md states them. */
+/* Times and limits of the protocol, stated independently of daemon/gossip. */
 #ifndef TRAC_SIM_SPEC_H
 #define TRAC_SIM_SPEC_H
 
