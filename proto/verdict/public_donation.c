@@ -1,6 +1,6 @@
 /*
  * Rules about public donations: their origin, the resale price, their age and whether they count as
- * reused. Also the fate of any device. doc/lookup.md gives the legal sources.
+ * reused. Also the fate of any device. conf/data/law.tsv gives the legal sources.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* The lines that a user pastes into each tool to use a new token. doc/import.md explains them. */
+/* The lines that a user pastes into each tool to use a new token. */
 #ifndef TRAC_API_TOKEN_USAGE_H
 #define TRAC_API_TOKEN_USAGE_H
 
