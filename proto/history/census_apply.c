@@ -193,7 +193,7 @@ static void apply_unmatched(struct part_work *w, const struct record *r, const s
 	w->shelf.rack[r->life].unsure_disks += m && r->fact.kind == FACT_DESTROYED;
 }
 
-/* Takes out the disk that a removal may be of (sentence 6 of the rule). */
+/* Takes out the disk that a removal may be of (rule 5 in doc/spec/devices.md). */
 static void presume_removal(struct part_work *w, const struct record *r, uint32_t entry)
 {
 	struct record removal = { .line = r->line, .life = r->life, .number = NO_ITEM };

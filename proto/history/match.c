@@ -16,14 +16,14 @@
 
 struct pass {
 	struct stay_mentions *stay;
-	struct disk_group *group; /* the result of sentence 3 */
-	struct disk_group *disk;  /* a copy, in which the other sentences join groups */
+	struct disk_group *group; /* the result of rule 1 */
+	struct disk_group *disk;  /* a copy, in which the other rules join groups */
 	uint32_t first_fitting;   /* a mention, or NO_MENTION */
 	bool is_too_long;         /* The stay exceeds COMPARED_MAX. */
 	bool has_move;            /* The stay has a removal or a fitting. */
 	bool has_early_spare;  /* A spare is recorded before its fitting, which was typed late. */
 	bool has_further_disk; /* It is neither the disk of the arrival nor a fitted one. */
-	bool is_repeated;      /* Sentence 4 now applies only until a disk moves. */
+	bool is_repeated;      /* Rule 3 now applies only until a disk moves. */
 
 	bool is_after_move, is_after_fitting; /* of the current record */
 	unsigned unmatched; /* the disks of the current inventory that have got no entry */
@@ -45,7 +45,7 @@ static bool is_destroyed(const struct disk_group *d, const struct life_input *at
 	return d->traits.destruction && order_compare(d->traits.destruction, at) < 0;
 }
 
-/* --- sentence 8: order --- */
+/* --- rule 7: order --- */
 
 /* Returns true if a record of that kind has no proved order with this one. */
 static bool is_unordered(const struct pass *p, uint32_t at,
@@ -66,7 +66,7 @@ static bool may_follow_move(const struct pass *p, uint32_t at)
 	return p->is_after_move || p->has_early_spare || is_unordered(p, at, is_move);
 }
 
-/* --- sentence 2: the disk of the arrival --- */
+/* --- rule 2: the disk of the arrival --- */
 
 /* Returns true if the removal of a disk is recorded before any fitting. */
 static bool is_removed_first(const struct pass *p, uint32_t at)
@@ -131,7 +131,7 @@ static uint32_t find_original(const struct pass *p, uint32_t at)
 	return found;
 }
 
-/* --- sentences 4 to 7: records that name no recorded disk --- */
+/* --- rules 3 to 6: records that name no recorded disk --- */
 
 /* The recorded disks that a record could mean. */
 struct possible {
@@ -199,7 +199,7 @@ static struct possible find_possible(const struct pass *p, uint32_t at, bool ign
 	return found;
 }
 
-/* Sentence 4. */
+/* Rule 3. */
 static bool is_only_disk(const struct pass *p, uint32_t at, const struct possible *possible)
 {
 	if (possible->count == 0 || possible->has_removed_disk || possible->has_contested_disk
@@ -216,7 +216,7 @@ static bool is_ever_moved(const struct disk_group *d)
 	return d->first_removal != NO_MENTION || d->traits.is_in_other_device;
 }
 
-/* Sentence 5. A person who cites the only disk at its removal confirms the wipe that it shows. */
+/* Rule 4. A person who cites the only disk at its removal confirms the wipe that it shows. */
 static bool may_join(const struct pass *p, uint32_t at, const struct disk_group *d)
 {
 	const struct mention *m = &p->stay->at[at];
@@ -236,7 +236,7 @@ static bool may_join(const struct pass *p, uint32_t at, const struct disk_group 
 	       || input_report(m->input);
 }
 
-/* Sentence 7. `may_be_duplicate` is true if the record could mean a recorded disk. */
+/* Rule 6. `may_be_duplicate` is true if the record could mean a recorded disk. */
 static uint32_t add_further_disk(struct pass *p, uint32_t at, bool may_be_duplicate)
 {
 	struct mention *m = &p->stay->at[at];
@@ -251,7 +251,7 @@ static uint32_t add_further_disk(struct pass *p, uint32_t at, bool may_be_duplic
 	return at;
 }
 
-/* Sentences 5 and 6: a removal takes no number and no wipe from a disk that it does not name. */
+/* Rules 4 and 5: a removal takes no number and no wipe from a disk that it does not name. */
 static uint32_t match_removal(struct pass *p, uint32_t at, const struct possible *possible)
 {
 	struct mention *m = &p->stay->at[at];
@@ -278,7 +278,7 @@ static uint32_t match_removal(struct pass *p, uint32_t at, const struct possible
 	return at;
 }
 
-/* Sentence 7, for a wipe or a destruction that counts for no disk. It still shows that some disk
+/* Rule 6, for a wipe or a destruction that counts for no disk. It still shows that some disk
  * has its description, and after a destruction, nobody knows which disks are left. */
 static uint32_t drop_wipe(struct pass *p, uint32_t at, const struct possible *possible)
 {

@@ -1,6 +1,6 @@
 /*
  * Decides which disk each record of a device is about, for one stay at the workshops.
- * doc/spec/devices.md states the rule in numbered sentences, to which match.c refers.
+ * doc/spec/devices.md has the table of cases, whose numbered rules match.c cites.
  *
  * A mention is one statement about one disk. The mentions of the same disk form an entry, which is
  * identified by the index of its first mention.
@@ -45,7 +45,7 @@ struct mention {
 	/* match_disks() sets these members. The flags are set on the first mention of an
 	 * entry. */
 	uint32_t entry;       /* NO_MENTION if the mention is about no disk in particular */
-	uint32_t leaves_with; /* an entry that counts as removed too (sentence 6), or NO_MENTION */
+	uint32_t leaves_with; /* an entry that counts as removed too (rule 5), or NO_MENTION */
 	bool is_original;
 	bool is_by_elimination; /* It is original only as it differs from the fitted disks. */
 	bool may_be_duplicate;  /* The disk may be that of an earlier entry. */

@@ -1,4 +1,4 @@
-/* Groups of mentions that are known to be about one disk (sentence 3). Private to match.c. */
+/* Groups of mentions that are known to be about one disk (rule 1). Private to match.c. */
 #ifndef TRAC_HISTORY_MATCH_GROUP_H
 #define TRAC_HISTORY_MATCH_GROUP_H
 
