@@ -109,7 +109,6 @@ static void make_small_region(struct year *y)
 	}
 }
 
-/* doc/spec/indicators.md quotes the shares that this test prints. */
 static void a_small_region_publishes_nearly_all_of_its_year(void **state)
 {
 	static struct year y;
