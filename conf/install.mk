@@ -26,8 +26,7 @@ define laid
 	$(call put,644,$(PREFIX)/share/locale/fr/LC_MESSAGES,$(FRENCH))
 	$(call put,644,$(PREFIX)/share/doc/tracd,README.md LICENSE)
 	$(call put,644,$(PREFIX)/share/doc/tracd/tests,tests/README.md)
-	$(call put,644,$(PREFIX)/share/doc/tracd/tests/stored,tests/stored/README.md)
-	$(call put,644,$(PREFIX)/share/doc/tracd/tests/bench,tests/bench/README.md)
+	$(call put,644,$(PREFIX)/share/doc/tracd/tests/loops,tests/loops/README.md)
 	$(foreach d,$(MANUAL), \
 		$(call put,644,$(PREFIX)/share/doc/tracd/$(d),$(wildcard $(d)/*.*)) &&) :
 	$(call put,644,$(PREFIX)/share/doc/tracd/examples,conf/tracd.conf.sample doc/dashboard.sql \
@@ -66,7 +65,7 @@ uninstall:
 	-rmdir --ignore-fail-on-non-empty \
 		$(addprefix "$(DESTDIR)"$(PREFIX)/,libexec/tracd share/tracd/export share/tracd \
 			$(addprefix share/doc/tracd/,$(MANUAL) examples \
-				tests/bench tests/stored tests) \
+				tests/loops tests) \
 			share/doc/tracd)
 
 # The time of the commit, so that apt takes packages of a newer commit for newer. Those of a version

@@ -4,6 +4,11 @@
 Each line has the directory of a build and a command. A test that this run cannot start has "-" in
 place of the directory, and a remark has "#". Run this program in the root of the tree. Without an
 option, it prints all tests.
+
+With --sample, the list begins with the tests that are not committed yet, or that have changed in
+the most recent commits since the last release. Then two tests of the changed areas alternate with
+one of the rotation, which is all other tests in a fixed order. The newest changes come first. The
+number of commits decides where the rotation begins, so two runs of one commit have the same order.
 """
 import argparse
 import hashlib

@@ -1,4 +1,4 @@
-# The benchmarks. tests/bench/README.md describes them.
+# The benchmarks. doc/speed.md has their results and their method.
 BENCH = $(BUILD)/bench
 BENCH_COMMON = $(call obj,tests/bench/events.c tests/bench/measure.c)
 BENCH_PROGRAMS = $(addprefix $(BENCH)/,client crowd many peer_log peer_pg tables year)
@@ -41,6 +41,7 @@ $(BENCH)/year: $(call obj,tests/bench/year.c tests/bench/reports.c daemon/common
 # BENCH_EVENTS (200000), BENCH_ROUNDS (5), BENCH_SECONDS (1) and BENCH_WORKSHOPS (397) set its size.
 # BENCH_HUB_EVENTS (five times BENCH_EVENTS) is that of the hub, which needs all 397 workshops.
 # BENCH_COUCHDB is the path of the program couchdb, which Debian does not package.
+# To measure only users' work, run: tests/bench/users.sh build | python3 tests/bench/table.py
 bench: packages-bench
 	@$(MAKE) $(JOBS) all $(BENCH_PROGRAMS)
 	@tests/bench/run.sh $(BUILD)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures tracd and other systems in alternating rounds, and prints the tables of doc/speed.md. The
+# Measures tracd and other systems in alternating rounds, and prints the table of doc/speed.md. The
 # results of each round go to BUILD/bench/raw.
 # usage: run.sh BUILD    bench.mk lists the variables that set the size.
 set -euo pipefail
@@ -104,6 +104,8 @@ check_same_answers() {
 
 # --- measurements ---
 
+# The CPU time of tracd's main thread limits an import. That thread validates, hashes and indexes
+# the events, and encrypts and indexes the recipients.
 import_tracd() {
 	local began=${EPOCHREALTIME/[.,]/}
 	take tracd.import "$BENCH/client" import "$home" "$round" "$EVENTS" $BATCH
@@ -123,7 +125,9 @@ import_plain() {
 	pg_sql source 'drop table plain; checkpoint'
 }
 
-# The hub is also measured with a connection from each workshop, once it has the events.
+# Both nodes hash every entry, and the hub also decodes and indexes them.
+# The hub is also measured with a connection from each workshop, once it has the events. It needs
+# buffers for each encrypted connection.
 replicate_tracd() {
 	local crowd
 	timed_start tracd.replicate "$hub" "$EVENTS"
@@ -168,17 +172,23 @@ measure_couchdb() {
 }
 
 # compare KEY COMMAND ARGUMENT...: runs that command of both load generators
+# One client waits for one flush of the journal, and 64 clients share each flush. The thread that
+# serves them also commits the journal to the databases, which determines the 99th percentile.
 compare() {
 	local key=$1 command=$2 arguments=("${@:3}" "$DURATION")
 	in_turn load_tracd load_pg
 }
 load_tracd() { take "tracd.$key" "$BENCH/client" "$command" "$home" "${arguments[@]}"; }
 load_pg() { take "pg.$key" "$BENCH/peer_pg" "$command" "$PG" "${arguments[@]}"; }
+# A lookup reads and verifies the device's events, follows its disks, and proves each event. The
+# store keeps every fourth level of the Merkle tree, computes the others, and caches the upper ones.
 lookup_tracd() { take tracd.lookup "$BENCH/client" lookup "$home" "$round" "$EVENTS" "$DURATION"; }
 lookup_pg() { take pg.lookup "$BENCH/peer_pg" lookup "$PG" "$round" "$EVENTS" "$DURATION"; }
 lookup_log() { take log.lookup "$BENCH/peer_log" lookup "$PG_LOG" "$round" "$EVENTS" "$DURATION"; }
 
 # measure_disk KEY: stops the workshop, and saves the bytes for an event in each system
+# The entries, the tree and the index do the job of PostgreSQL's table. The rest is mostly the
+# states of devices and the private database.
 measure_disk() {
 	end "$(pid_of "$workshop")"
 	put "tracd.$1.bytes" $(($(du -sB1 "$home" | cut -f1) / EVENTS))
@@ -226,6 +236,7 @@ measure_many_numbers() {
 
 has_no_process() { ! pgrep -f -- "--home $home( |$)"; }
 # Looks up devices during an import that is too long to finish, and then kills the workshop.
+# A lookup waits for the current commit, so tracd keeps its commits small in the meantime.
 measure_busy() {
 	local import
 	"$BENCH/client" import "$home" $((round + 400)) $((EVENTS * 100)) $BATCH >/dev/null &
@@ -268,6 +279,8 @@ run_round() {
 # --- a hub with the logs of all workshops ---
 
 indicators_tracd() { take tracd.indicators "$BENCH/client" indicators "$home" $((round + 500)) "$DURATION"; }
+# The time is proportional to the number of workshops multiplied by the number of months. tracd adds
+# up the totals of each monthly summary, and decodes the rest only for medians and distinct values.
 sums_tracd() {
 	local command=("$BENCH/client" indicators "$home")
 	take tracd.sums "${command[@]}" 0 "$DURATION" "${SUMS[@]}"

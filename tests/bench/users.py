@@ -5,6 +5,10 @@ usage: users.py PROGRAMS WORK ROUNDS PSQL CONNINFO <SERIALS
 WORK contains the homes "member" and "standalone", whose daemons are running. SERIALS are devices
 that all systems know. For each kind of work, p50_us is the median time that the user waits, and
 cpu_us is the mean CPU time of trac, tracd and their children, until tracd is idle again.
+
+A single command spends its time loading libraries, opening the private database, verifying the
+member log and asking the hubs. A stream or a sheet is limited by the CPU time of trac, which looks
+up the devices and verifies each answer. A directory of logs also waits for the disk.
 """
 import contextlib
 import itertools

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # The operations that year.sh measures at its hub. Each begins with a new process and a cold page
-# cache. doc/speed.md explains the limits.
+# cache. A slow disk or a busy machine lengthens the stalls of the event loop. When the membership
+# changes, the loop also stalls until any running query for indicators has finished.
 STALL_MS_MAX=500 REPORT_MB_MAX=64 DASHBOARD_MS_MAX=1000
 STORE=$WORK/hub/store/data.mdb
 MISSED=()

@@ -28,7 +28,7 @@ done
 manual=$tree/opt/here/share/doc/tracd
 while read -r page; do
 	cmp -s "$page" "$manual/$page" || tell Makefile "$page is not installed"
-done < <(find README.md tests/{,bench/}README.md doc -type f ! -path 'doc/man/*')
+done < <(find README.md tests/{,loops/}README.md doc -type f ! -path 'doc/man/*')
 tests/check/links.py "$manual" || tell Makefile "the manual links to a file that is not installed"
 # trac finds the program of its rarer verbs, and both find the French texts
 for verb in show proof; do

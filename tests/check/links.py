@@ -65,7 +65,7 @@ def check_link(page: Path, link: str) -> str | None:
 
 def main() -> int:
     root = Path(sys.argv[1] if len(sys.argv) > 1 else ".")
-    pages = [*root.glob("README.md"), *root.glob("tests/README.md"), *root.glob("tests/bench/*.md"),
+    pages = [*root.glob("README.md"), *root.glob("tests/README.md"), *root.glob("tests/loops/*.md"),
              *sorted(root.glob("doc/**/*.md"))]
     if not pages:
         sys.exit(f"links.py: no pages found in {root}")

@@ -200,7 +200,7 @@ static void read_line(struct scenario *s, char *line, void (**begin)(struct scen
 			return;
 		}
 	}
-	refuse(s, "\"%.40s\" is no line of a scenario: README.md lists them", line);
+	refuse(s, "\"%.40s\" is no line of a scenario: scenario.h lists them", line);
 }
 
 static void read_file(struct scenario *s, const char *path, void (**begin)(struct scenario *s))

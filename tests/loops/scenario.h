@@ -1,11 +1,59 @@
 /*
  * The scenario of one loop, read from a text file: the members, what they record
- * about which devices, and the expected figures. README.md in this folder explains
- * the language.
+ * about which devices, and the expected figures.
  *
  * The file is read once to write the events of each member (generate) and once to
  * evaluate the expectations (expect). Serials and ids are generated in the same way
  * both times.
+ *
+ * Each line is one statement, and # begins a comment.
+ *
+ *   loop TITLE               the title to print
+ *   include FILE             the lines of another file in this directory
+ *   hub NAME COMMUNE         a hub, and the INSEE code of its place
+ *   member NAME COMMUNE      a workshop
+ *   offline NAME...          these members work while no hub can be reached
+ *   closes NAME...           these members are switched off after their part
+ *   team NAME MEMBER...      members that each take an equal part of the devices, in order
+ *   devices NAME COUNT TYPE [serial=S]
+ *                            devices, with invented serial numbers and disks
+ *   recipe NAME              the indented events that follow come together, an hour apart
+ *   DATE [every 3h] [monthly N] [times N] WHO WHAT [DEVICES] [FIELD=VALUE...]
+ *                            events to record
+ *   expect RESULT = VALUE -- WORDS
+ *                            an expectation; <= and >= also work
+ *   note TEXT                a remark to print
+ *
+ * WHO is a member or a team. WHAT is a recipe, or a kind of event with its fields. DEVICES are pc,
+ * pc[3] or pc[1-12]. Each device gets its event, at intervals such as "every 20m" or "every 1d".
+ * "monthly 100" moves to the next month after 100 devices. Without devices, "times 400" repeats.
+ *
+ * A value may contain:
+ *
+ *   {a|b|c}                  these texts in turn
+ *   {n}, {n+68}, {n%31}      a counter from 1, from 69, or repeatedly from 1 to 31
+ *   {type}, {serial}, {disk}, {disk2}
+ *                            a property of the device
+ *   {shipment}               the id of the device's last transfer_sent
+ *   {department}             the département of the recording member
+ *   {name}                   in a recipe, the value that the step gives as name=value
+ *   {serial pc 3}, {serials pc}
+ *                            serial numbers, also in an expectation
+ *   the name of a team       the member whose turn it is
+ *
+ * RESULT is one of these. node=NAME asks another node than the hub.
+ *
+ *   I02 member=envoi from=2025-01
+ *                            an indicator, with the options of trac indicators
+ *   I08w+I08p                the sum of indicators
+ *   I02 by=party group=GROUP the sum of the matching groups; GROUP may end with an asterisk
+ *   groups I02 by=structure  the number of groups that are not zero
+ *   trac COMMAND at PATH     the distinct values at PATH in the output of --json, sorted
+ *   count trac COMMAND at PATH
+ *                            the number of these values
+ *
+ * A PATH has names and positions between dots, as in devices.0.events.*.author. An asterisk selects
+ * all elements of a list, and name=value selects those that have this value.
  */
 #ifndef TRAC_TESTS_LOOPS_SCENARIO_H
 #define TRAC_TESTS_LOOPS_SCENARIO_H

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a recipe with the programs of a released version, and packs the files that it leaves. No test
-# runs this script. See README.md in this directory.
+# runs this script. Some releases also need the package libsmartcols-dev to build.
 # usage: make.sh NAME VERSION
 set -euo pipefail
 cd "$(dirname "$0")/../.."
