@@ -68,15 +68,16 @@ publishes() {
 	at server trac verify /var/lib/tracd/publication/publication.txt
 }
 visit() { curl -sS --noproxy '*' --cacert "$WORK/hub.pem" --connect-to ::127.0.0.1: "$@"; }
-# The configuration is that of tracd(8).
+# The configuration is that of doc/network.md.
+# shellcheck disable=SC2016  # fences of Markdown
 serves_behind_nginx() {
 	local label site=https://test.example
 	at server apt-get install --yes --no-install-recommends nginx
 	openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=test.example -out "$WORK/hub.pem" \
 		-keyout "$WORK/server/etc/ssl/private/hub.key"
 	cp "$WORK/hub.pem" "$WORK/server/etc/ssl"
-	sed -n '/^For nginx:/,/^\.Ed/{/^For nginx:/d;/^\./d;s/hub.example.org/test.example/;p}' \
-		doc/man/tracd.8 >"$WORK/server/etc/nginx/conf.d/tracd.conf"
+	sed -n '/^```nginx$/,/^```$/{/^```/d;s/hub.example.org/test.example/;p}' \
+		doc/network.md >"$WORK/server/etc/nginx/conf.d/tracd.conf"
 	at server systemctl restart nginx
 	visit --fail --location http://test.example/ | grep -c '<h1'
 	for path in verify workshops legal style.css years.csv data/publication.txt; do

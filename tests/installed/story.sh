@@ -84,9 +84,11 @@ opens_web() {
 		grep -m 1 "url=/?enter=" <&4 | tee /dev/stderr | grep -q .'
 }
 
-# by the commands of tracd.conf(5)
+# by the commands of doc/network.md
+# shellcheck disable=SC2016  # fences of Markdown
 fills_database() {
-	sed -n '/^\.Sh A DATABASE/,/^\.Ed/p' doc/man/tracd.conf.5 | grep '^[a-z]' >"$WORK/commands"
+	sed -n '/^## Give analysts a database$/,/^```$/p' doc/network.md |
+		sed '1,/^```sh$/d; $d' >"$WORK/commands"
 	# the installer of Debian writes that into hosts, without which PostgreSQL does not start
 	at atelier sh -ec "apt-get install --yes --no-install-recommends sudo
 		echo 127.0.0.1 localhost \$(hostname) >>/etc/hosts
@@ -212,7 +214,7 @@ copies_by_ssh() {
 	at authority sh -c 'ls /home/keeper/saved/atelier/*/backup.sealed'
 	at atelier sh -c 'trac doctor | grep "ok  copy.*keeper@"'
 }
-# as tracd.conf(5) says it
+# as doc/operation.md says
 comes_from_there() {
 	at_terminal scp -qr -oStrictHostKeyChecking=no \
 		keeper@authority.test.example:saved/atelier /srv/fetched
@@ -289,7 +291,7 @@ step "a workshop joins, and systemctl starts its node" joins
 step "the two link over TCP" link
 step "an event crosses" event_crosses 5CG8123ABC
 step "the authority says over HTTP that it is well" is_healthy
-step "PostgreSQL has the figures, by the commands of tracd.conf(5)" fills_database
+step "PostgreSQL has the figures, by the commands of doc/network.md" fills_database
 step "trac web opens the work of the workshop" opens_web
 step "restart brings node and link back" restarts
 step "a new version that another key has signed is refused" refuses_other_key

@@ -33,7 +33,7 @@ database_create() {
 	"${AS_SERVER[@]}" "$PG_BIN/initdb" -D "$PG/data" -U postgres -A trust --no-sync -E UTF8 \
 		--locale=C >"$WORK/postgres.log" 2>&1 || fail "initdb: see $WORK/postgres.log"
 	database_start
-	# as tracd.conf(5) says
+	# as doc/network.md says
 	createuser -h "$PG" -U postgres tracd
 	createuser -h "$PG" -U postgres --no-login tracd_reader
 	createdb -h "$PG" -U postgres --owner tracd tracd

@@ -196,7 +196,7 @@ sql "select pg_terminate_backend(pid) from pg_stat_activity where query like '%p
 	and pid <> pg_backend_pid()" >/dev/null
 check "after the lock"
 
-# as doc/spec/sql.md says
+# as the recipe for Citus in doc/network.md requires
 [ "$(sql "select (select count(*) from pg_constraint where contype = 'f') + count(*)
 	from pg_index join pg_class c on c.oid = indrelid
 	where indisunique and relnamespace = 'tracd_data'::regnamespace
