@@ -1,14 +1,17 @@
 #!/usr/bin/python3 -B
-"""Checks two laws on random commands, by comparing devices that have the same history.
+"""Checks laws on random commands, by comparing devices that have the same history.
 
 - Simultaneous commands end as they would in some order.
+- So do two commands, if one is suspended after any of its requests while the other runs.
 - A correction that is killed before any request, and is repeated, ends as one that was not.
 
 usage: writers.py BIN_DIR SEED
 """
 import contextlib
+import fcntl
 import itertools
 import json
+import os
 import random
 import signal
 import subprocess
@@ -81,6 +84,30 @@ class Device:
         return text
 
 
+def run_in_turn(shop, is_sold, commands):
+    device = Device(shop, is_sold)
+    for command in commands:
+        device.start(command).wait()
+    return device.observe()
+
+
+def signal_at(request, name):
+    """Returns a prefix that sends a command a signal at its request with that number."""
+    return ['strace', '-D', '-o', '/dev/null', '-e', 'trace=sendto',
+            '-e', f'inject=sendto:signal={name}:when={request}']
+
+
+def is_locked(home):
+    directory = os.open(home, os.O_RDONLY)
+    try:
+        fcntl.flock(directory, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        return True
+    finally:
+        os.close(directory)
+    return False
+
+
 def check_simultaneous(shop, chance):
     is_sold = chance.random() < 0.5
     commands = chance.sample(SOLD if is_sold else IN_STOCK, 3)
@@ -89,13 +116,27 @@ def check_simultaneous(shop, chance):
         process.wait()
     found, possible = device.observe(), []
     for order in itertools.permutations(commands):
-        twin = Device(shop, is_sold)
-        for command in order:
-            twin.start(command).wait()
-        possible.append(twin.observe())
+        possible.append(run_in_turn(shop, is_sold, order))
         if found in possible:
             return
     raise AssertionError(f'{commands} at once give {found}, and in turn {possible}')
+
+
+def check_overtaken(shop, is_sold, slow, fast):
+    possible = [run_in_turn(shop, is_sold, order) for order in ((slow, fast), (fast, slow))]
+    for request in itertools.count(1):
+        device = Device(shop, is_sold)
+        process = device.start(slow, signal_at(request, 'STOP'))
+        state = os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+        can_overtake = state.si_code == os.CLD_STOPPED and not is_locked(shop.shop.home)
+        if can_overtake:
+            device.start(fast).wait()
+        process.send_signal(signal.SIGCONT)
+        process.wait()
+        if not can_overtake:
+            assert request > 1, f'{slow} is never suspended'
+            return
+        assert device.observe() in possible, (slow, request, fast, device.observe(), possible)
 
 
 def check_killed(shop, commands):
@@ -105,9 +146,7 @@ def check_killed(shop, commands):
         device = Device(shop, True)
         for command in commands[:-1]:
             device.start(command).wait()
-        strace = ['strace', '-o', '/dev/null', '-e', 'trace=sendto',
-                  '-e', f'inject=sendto:signal=KILL:when={request}']
-        if device.start(commands[-1], strace).wait() == 0:
+        if device.start(commands[-1], signal_at(request, 'KILL')).wait() == 0:
             assert request > 1, f'{commands} is never interrupted'
             return
         device.start(commands[-1]).wait()
@@ -124,6 +163,10 @@ def main():
         shop.start()
         for _ in range(ROUNDS):
             check_simultaneous(shop, chance)
+        for slow in SOLD:
+            check_overtaken(shop, True, slow, 'edit ^ warranty_months=24')
+        for is_sold, commands in (True, SOLD), (False, IN_STOCK):
+            check_overtaken(shop, is_sold, *chance.sample(commands, 2))
         for commands in CORRECTIONS:
             check_killed(shop, commands)
 

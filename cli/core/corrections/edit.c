@@ -22,7 +22,6 @@
 
 /* The most references that an error lists. */
 #define REFERENCES_LISTED 5
-#define ATTEMPTS_MAX 20
 /* This field confirms that a new name is that of another donor. */
 #define EDIT_OTHER_DONOR "other_donor"
 

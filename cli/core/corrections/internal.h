@@ -85,6 +85,9 @@ int result_list_events(struct correction_result *r, const char *home, enum actio
 
 /* --- target.c --- */
 
+/* How often a step is repeated because another writer has overtaken it. */
+#define ATTEMPTS_MAX 20
+
 /* An event of this workshop. */
 struct target {
 	struct batch batch;

@@ -1,4 +1,6 @@
 /* Finds the device or the event that the user has named. */
+#include <string.h>
+
 #include "cli/core/corrections/internal.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/sentences.h"
@@ -42,6 +44,21 @@ int target_read(struct target *t, struct fault *f)
 	return t->line ? 0 : query_refuse_unknown(&t->query, t->reference, f);
 }
 
+/* Reads the current version of the event. Another writer may replace it between the two lookups. */
+static int read_current(struct target *t, struct fault *f)
+{
+	char previous[REFERENCE_MAX] = "";
+	for (unsigned n = 0; n < ATTEMPTS_MAX; n++) {
+		if (correction_find_current(&t->batch, t->reference, f) < 0
+		    || target_read(t, f) < 0)
+			return -1;
+		if (line_stands(t->line) || !strcmp(previous, t->reference))
+			break;
+		memcpy(previous, t->reference, sizeof previous);
+	}
+	return 0;
+}
+
 /* A program may use serial numbers as its ids, so a device is preferred unless events are meant. */
 int target_find(struct target *t, const struct correction_request *q, struct fault *f)
 {
@@ -61,8 +78,7 @@ int target_find(struct target *t, const struct correction_request *q, struct fau
 		return fault_set(f, FAULT_ABSENT,
 				 "no event on this node mentions \"%s\": check the identifier",
 				 quote_text(q->target).text);
-	return correction_find_current(&t->batch, t->reference, f) < 0 || target_read(t, f) < 0 ? -1
-												: 1;
+	return read_current(t, f) < 0 ? -1 : 1;
 }
 
 int target_refuse_undone(const struct target *t, struct fault *f)

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Simultaneous commands end as they would in some order, and a killed correction can be repeated.
 # area: record
-# cost: light
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
