@@ -1,5 +1,5 @@
 -- A dashboard in SQL, for Metabase, Superset or psql: each query is one card. It needs the rights of
--- tracd_reader alone. doc/spec/sql.md says what the views are.
+-- tracd_reader alone. doc/reference.md lists the views.
 
 -- The year in figures, région by région
 select year, region,

@@ -204,7 +204,7 @@ int plan_peer(struct plan *p, const char *text, struct fault *f)
 	return 0;
 }
 
-/* The port of a node with public pages, as in tracd(8). */
+/* The port of a node with public pages, as in doc/network.md. */
 #define DEFAULT_HTTP_PUBLIC "127.0.0.1:7481"
 
 static int take_public_url(struct plan *p, const char *text, struct fault *f)
@@ -848,8 +848,8 @@ static int print_made(struct context *c, const struct plan *p, enum made_home ho
 	fprintf(c->out, _("join       %s\n"), *join ? join : _("none: this node accepts no "
 							       "incoming connections"));
 	if (*p->public_url)
-		wrap_format(c->out, _("For the public pages, have a web server forward %s to http://%s (see man "
-				      "tracd).\n"), p->public_url, DEFAULT_HTTP_PUBLIC);
+		wrap_format(c->out, _("For the public pages, have a web server forward %s to http://%s (see "
+				      "doc/network.md).\n"), p->public_url, DEFAULT_HTTP_PUBLIC);
 	if (!c->quiet) {
 		char trac[COMMAND_MAX];
 		if (!started)

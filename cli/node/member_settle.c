@@ -105,7 +105,7 @@ const struct verb verb_member_settle = {
 	.summary = N_("choose the history of a revoked member's forked log (authority only)"),
 	.manual = N_(
 		"If a revoked member's log has forked, one of its two histories must be chosen.\n"
-		"A revocation makes that choice, unless tracd 1.4 or earlier issued it. This\n"
+		"A revocation makes that choice, unless an older version issued it. This\n"
 		"command keeps the history that matches the revocation. Events that are only in\n"
 		"the other history are discarded, but a failed wipe always counts.\n\n"
 		"Example:\n"

@@ -25,7 +25,7 @@ static const char usual_case[] = N_(
 	"The fields of one action:          trac record --help ACTION\n"
 	"All actions, options and streams:  trac record --help all\n");
 
-/* These sections end doc/vocabulary.md. */
+/* doc/vocabulary.md ends with the actions. */
 static void print_actions_and_options(struct context *c)
 {
 	const struct action *action;

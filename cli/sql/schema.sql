@@ -102,7 +102,7 @@ create or replace view events_by_month as
 create or replace view copied_until as
 	select events_at, figures_at, (select sum(size) from position) as events from copied;
 
-comment on view figures is 'Each figure over all years, as trac indicators prints it';
+comment on view figures is 'Each indicator over all years, as trac indicators prints it';
 comment on view figures_by_year is 'As trac indicators --by year';
 comment on view figures_by_month is 'As trac indicators --by month';
 comment on view figures_by_department is 'As trac indicators --by department, that of the workshop';
@@ -110,14 +110,14 @@ comment on view figures_by_year_region is 'As trac indicators --by year,region';
 comment on view figures_by_year_department is 'As trac indicators --by year,department';
 comment on view figures_by_year_member is 'As trac indicators --by year,structure';
 comment on view figures_by_month_department is 'As trac indicators --by month,department';
-comment on view indicators is 'What each figure means';
-comment on view devices_counted is 'The devices behind the figures that are sums: sum(value) by id '
-	'is the figure, grouped as you like. Medians, shares and statuses are in the other views only';
+comment on view indicators is 'The definition of each indicator';
+comment on view devices_counted is 'The devices in each indicator that is a sum. Group sum(value) '
+	'as you like for one id. The column party is the donor, prescriber or waste organisation';
 comment on view devices_made_available is 'How many days after its collection each device was made '
 	'available, and how old it was then';
 comment on view workshops is 'The members of the network, and where they are';
 comment on view events_by_month is 'How many events of each kind the workshops recorded';
-comment on view copied_until is 'How fresh this copy is: figures_at is when the figures were so';
+comment on view copied_until is 'When the events and the indicators were last copied';
 do $$
 declare
 	v record;

@@ -9,7 +9,7 @@
  * A second file, the receipt, lets a retry of the token's first event get the same token.
  *
  * Forgetting a person overwrites and removes both files. Flash storage and snapshots may
- * keep the old bytes until they are reused, so the folder belongs on an encrypted disk (tracd(8)).
+ * keep the old bytes until they are reused, so the folder belongs on an encrypted disk.
  */
 #include <assert.h>
 #include <errno.h>

@@ -505,7 +505,7 @@ static void write_counters(struct server *self, struct buffer *b, bool openmetri
 
 static void write_alerts_by_cause(const struct alerts *a, struct buffer *b)
 {
-	write_format(b, "# HELP tracd_alerts_by_cause The same alerts, by their cause.\n"
+	write_format(b, "# HELP tracd_alerts_by_cause Alerts, by the label cause.\n"
 			"# TYPE tracd_alerts_by_cause gauge\n");
 	for (unsigned topic = 0; topic < TOPICS; topic++) {
 		unsigned count = 0;

@@ -4,7 +4,7 @@
  *
  * The law: once figures_advance() has no work left, the figures equal those of a fresh recount,
  * whatever the order of events, revocations, forks and redactions, and wherever a crash came.
- * doc/spec/limits.md has the exceptions, for very large devices and much-travelled disks.
+ * doc/reference.md has the exceptions, for very large devices and much-travelled disks.
  *
  * To that end, the store says what the figures include, and each statement changes in the same
  * transaction as the rows that it describes:

@@ -146,7 +146,8 @@ const struct setting settings_table[] = {
 	  FAULT_WORDS("up to 128 bytes of UTF-8 without control characters"),
 	  NULL, 0, NULL, FIELD(structure) },
 	{ "commune", SETTING_TEXT, "bytes", 0, COMMUNE_SIZE, "", NULL,
-	  "The INSEE code of the commune where the organisation is based",
+	  "The INSEE code of the commune where the organisation is based. Events that specify no "
+	  "commune get this one",
 	  FAULT_WORDS("an INSEE code of 5 characters, such as 31555 or 2A004, or nothing"),
 	  NULL, 0, is_commune, FIELD(commune) },
 	{ "listen", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
@@ -155,17 +156,19 @@ const struct setting settings_table[] = {
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
 	  NULL, ADDRESS_LISTEN, NULL, FIELD(listen) },
 	{ "address", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
-	  "The address at which other nodes reach this node. It is published to the network at "
-	  "admission",
+	  "The address at which other nodes reach this node. After admission, the authority "
+	  "changes it with trac member move",
 	  FAULT_WORDS("host:port, or nothing"),
 	  NULL, ADDRESS_NODE, NULL, FIELD(address) },
 	{ "alert_program", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
-	  "A program to run when an alert is raised and when it is cleared. See tracd.conf(5)",
+	  "A program to run when an alert is raised or cleared, or the number of this member's "
+	  "alarms changes. Its arguments are the word alert or end, and the message. An alert is "
+	  "reported once it has lasted a minute, and at most once an hour for the same cause",
 	  FAULT_WORDS("the absolute path of a program, or nothing"),
 	  NULL, 0, is_whole_path, FIELD(alert_program) },
 	{ "backup_copy", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
 	  "A directory on another disk, or on another machine over SSH, that receives a second "
-	  "backup each night. See tracd.conf(5)",
+	  "backup each night. The last seven are kept, for at most 30 days",
 	  FAULT_WORDS("the absolute path of a directory, a remote directory as USER@HOST:DIR or "
 		      "ssh://USER@HOST:PORT/DIR, or nothing"),
 	  NULL, 0, is_copy, FIELD(backup_copy) },
@@ -177,7 +180,8 @@ const struct setting settings_table[] = {
 	  NULL, ADDRESS_HTTP, is_http, FIELD(http) },
 	{ "http_public", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
 	  "The address that serves only the public pages, usually for a reverse proxy that "
-	  "publishes them at public_url",
+	  "publishes them at public_url. The proxy must pass on the Host header. X-Forwarded-For "
+	  "counts only from a loopback or private address",
 	  FAULT_WORDS("host:port, *:port for all interfaces, or nothing"),
 	  NULL, ADDRESS_HTTP, NULL, FIELD(http_public) },
 	{ "http_metrics", SETTING_ADDRESS, "bytes", 0, ADDRESS_MAX, "", NULL,
@@ -212,8 +216,8 @@ const struct setting settings_table[] = {
 	  FAULT_WORDS("one line of text, at most 255 bytes, or nothing"),
 	  NULL, 0, NULL, FIELD(hosting) },
 	{ "contact", SETTING_TEXT, "bytes", 0, NOTICE_MAX, "", NULL,
-	  "The contact for questions about a device, an indicator or a page: an email address, a "
-	  "telephone number or both",
+	  "The public contact for questions about a device, an indicator or a page: an email "
+	  "address, a telephone number or both. It also appears on certificates",
 	  FAULT_WORDS("one line of text, at most 255 bytes, or nothing"),
 	  NULL, 0, NULL, FIELD(contact) },
 	{ "directory_contact", SETTING_CHOICE, "", 1, 1, "no", NULL,
@@ -229,8 +233,8 @@ const struct setting settings_table[] = {
 		      "or nothing"),
 	  NULL, 0, is_types, FIELD(directory_accepts) },
 	{ "sql", SETTING_TEXT, "bytes", 0, SQL_MAX, "", NULL,
-	  "The PostgreSQL database to which tracd-sql exports events and indicators for analysts. "
-	  "If empty, nothing is exported. See tracd.conf(5)",
+	  "The PostgreSQL database (version 15 or later) to which tracd-sql exports events and "
+	  "indicators for analysts. If empty, nothing is exported",
 	  FAULT_WORDS("a PostgreSQL connection string, such as host=/run/postgresql dbname=tracd, "
 		      "or nothing"),
 	  NULL, 0, NULL, FIELD(sql) },
@@ -243,25 +247,28 @@ const struct setting settings_table[] = {
 	  FAULT_WORDS("the absolute path of a PEM file, or nothing"),
 	  NULL, 0, is_whole_path, FIELD(api.certificate) },
 	{ "api_key", SETTING_TEXT, "bytes", 0, PROGRAM_MAX, "", NULL,
-	  "The private key of api_certificate. If empty, the key is read from the certificate file",
+	  "The unencrypted private key of api_certificate. If empty, the key is read from the "
+	  "certificate file. The user tracd-api must be able to read both files",
 	  FAULT_WORDS("the absolute path of a PEM file, or nothing"),
 	  NULL, 0, is_whole_path, FIELD(api.key) },
 	{ "api_plain_upload", SETTING_CHOICE, "", 1, 1, "no", NULL,
-	  "Whether benches may upload reports without TLS, as ShredOS needs",
+	  "Whether tokens with only the scope upload may be used without TLS, as ShredOS needs. "
+	  "Anyone on the local network can then read these tokens and reports",
 	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(api.plain_upload) },
 	{ "api_rate", SETTING_NUMBER, "requests", 1, 1000000, "6000", NULL,
 	  "How many requests each token may send in a minute",
 	  FAULT_WORDS("a number from 1 to 1000000"), NULL, 0, NULL, FIELD(api.rate) },
 	{ "peers", SETTING_PEERS, "peers", 0, DIALS_MAX, "", NULL,
 	  "The nodes to connect to. One is needed for the first contact with a network. After "
-	  "that, the member log provides other addresses",
+	  "that, the member log provides other addresses. A KEY without an address admits a peer "
+	  "workshop that connects to this one",
 	  FAULT_WORDS("a list of at most 16 \"KEY@host:port\", where KEY is the peer's link key in "
 		      "64 hex digits"),
 	  NULL, 0, NULL, FIELD(peer) },
 	{ "fence", SETTING_TEXT, "bytes", 0, 255, "", NULL,
 	  "The directory of the high-water mark, which records what this node last signed. Never "
 	  "restore it from a backup. If empty, it is the path of the data directory followed by "
-	  ".fence",
+	  ".fence. Under systemd, add any other path to the service's ReadWritePaths",
 	  FAULT_WORDS("an absolute path outside the data directory, or an empty value to use the "
 		      "default path"),
 	  NULL, 0, is_folder, FIELD(fence) },
@@ -269,9 +276,10 @@ const struct setting settings_table[] = {
 	  "How many hubs from the member log to connect to, in addition to the nodes in peers",
 	  FAULT_WORDS("a number from 0 to 16"), NULL, 0, NULL, FIELD(hubs_to_dial) },
 	{ "scope", SETTING_CHOICE, "", 1, 1, "all", NULL,
-	  "Which logs a workshop keeps. With all, it keeps every log. With own, it keeps its own "
-	  "log, the member log and the logs of its partners, and queries hubs for the rest. Change "
-	  "it with trac scope",
+	  "Which logs a workshop keeps. With all, it keeps every log. With own, once it is "
+	  "connected to two hubs, it keeps its own log, the member log and the logs of its "
+	  "partners, and queries hubs for the rest. A new workshop that does not listen gets own. "
+	  "Change it with trac scope",
 	  FAULT_WORDS("all or own"), scopes, 0, NULL, FIELD(scope) },
 	{ "net_memory_mib", SETTING_NUMBER, "MiB", 32, 65536, "256", NULL,
 	  "The memory limit of tracd-net, which is restarted if it exceeds the limit",
@@ -291,12 +299,13 @@ const struct setting settings_table[] = {
 		      "the C2SP form \"LOG_NAME+KEY_ID+BASE64\""),
 	  NULL, 0, NULL, FIELD(witness_log) },
 	{ "publish_threshold", SETTING_NUMBER, "devices", 0, 1000, "5", NULL,
-	  "Counts of low-income households, or of other recipients, below this number are hidden "
-	  "on public pages and in published indicators",
+	  "Public counts of low-income households are rounded down to a multiple of this number, "
+	  "and hidden if they are smaller. The authority and all hubs must have the same value",
 	  FAULT_WORDS("a number from 0 to 1000"), NULL, 0, NULL, FIELD(publish_threshold) },
 	{ "move_hand_overs", SETTING_CHOICE, "", 1, 1, "no", NULL,
-	  "Whether to remove the household data of earlier hand-overs from the log, permanently "
-	  "and on all nodes. Read tracd.conf(5) first",
+	  "Whether to remove the household data of earlier hand-overs from this node's log, "
+	  "permanently and on all nodes. The data stays at the workshop, and joins the totals that "
+	  "hubs receive. Open data that was published before can then no longer be reproduced",
 	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(move_hand_overs) },
 };
 const unsigned settings_count = sizeof settings_table / sizeof settings_table[0];

@@ -1,6 +1,6 @@
 /*
  * The table of settings. Each row describes one setting completely. settings.c uses it to parse and
- * check the file and to print the sample and the manual.
+ * check the file and to print the sample, from which tracd.conf(5) is generated.
  */
 #ifndef TRAC_HOME_SETTINGS_TABLE_H
 #define TRAC_HOME_SETTINGS_TABLE_H

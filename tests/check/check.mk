@@ -33,19 +33,13 @@ check-source: check-modules check-style check-shell check-self check-selections 
 lint: $(GEN_H)
 	@SINCE='$(SINCE)' tests/check/lint.sh . $(CPPFLAGS)
 
-# These checks need a build: symbols of the pure layers, the sample settings, the
-# vocabulary page, the indicators, the verbs of trac.1, and an installed tree that systemd accepts.
-check-tree: all
+# These checks need a build: the generated texts, the symbols of the pure layers, and an installed
+# tree that systemd accepts.
+check-texts: all
+	@conf/texts.py --check $(BUILD)/bin
+check-tree: all check-texts
+	@tests/check/stale-texts.sh $(BUILD)
 	@tests/check/pure.sh $(BUILD)
-	@$(BUILD)/bin/tracd --print-sample | diff -u conf/tracd.conf.sample -
-	@LC_ALL=C $(BUILD)/bin/trac record --help all | diff -u doc/vocabulary.md - || \
-		{ echo "doc/vocabulary.md is old: run make vocabulary" >&2; exit 1; }
-	@for page in $(INDICATOR_PAGES); do \
-		conf/indicator-table.sh $(BUILD)/bin/trac $$page | diff -u $$page - || \
-		{ echo "$$page is old: run make indicators" >&2; exit 1; }; done
-	@sed -n '/^\.\\" from/,/^\.\\" to/{//!p}' doc/man/trac.1 >$(BUILD)/verbs.1
-	@LC_ALL=C $(BUILD)/bin/trac help --man | diff -u $(BUILD)/verbs.1 - || \
-		{ echo "doc/man/trac.1 is old: run make man" >&2; exit 1; }
 	@MAKE=$(MAKE) tests/check/systemd.sh $(BUILD)
 	@MAKE=$(MAKE) tests/check/install.sh $(BUILD)
 
@@ -57,4 +51,4 @@ check-installed:
 	@STAMP='$(STAMP)' tests/installed/run.sh $(BUILD) $(SUITE)
 
 .PHONY: check-source check-style check-shell check-self check-tree check-installed \
-	check-selections check-modules check-portability lint
+	check-selections check-modules check-portability check-texts lint

@@ -14,10 +14,10 @@ static const struct option_row options[] = {
 	     "port)") },
 	{ "listen", 0, "ADDRESS", false,
 	  N_("let phones and tablets connect to this address of the "
-	     "computer (TLS)") },
+	     "computer (TLS; default port: 8443)") },
 	{ "proxy", 0, "ADDRESS", false,
 	  N_("allow phones and tablets through a proxy at this "
-	     "https:// address") },
+	     "https:// address, which must pass on the Host header to --port") },
 	{ "no-browser", 0, NULL, false, N_("print the address instead of opening a browser") },
 	{ 0 },
 };

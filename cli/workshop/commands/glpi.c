@@ -762,7 +762,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 }
 
 static const struct option_row option[] = {
-	{ "url", 'u', "URL", false, N_("the address of GLPI, such as https://glpi.example.org") },
+	{ "url", 'u', "URL", false, N_("the address of GLPI 9.5 to 11, with its API enabled") },
 	{ "token-file", 't', "FILE", false, N_("the file with the \"API token\" from your GLPI "
 					       "preferences") },
 	{ "app-token-file", 0, "FILE", false, N_("the file with the application token, if GLPI "

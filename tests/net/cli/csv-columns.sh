@@ -11,7 +11,7 @@ table=tests/net/cli/csv-columns.tsv
 while read -r command; do
 	grep -q "^$command .*--csv" $table || fail "trac $command --csv is not in $table"
 done < <(awk '/^\.It Cm/ { sub(/ Ar .*/, ""); sub(/.It Cm /, ""); name = $0 }
-	/^\.It Fl -csv/ { print name }' doc/man/trac.1)
+	/^\.It .*Fl -csv/ { print name }' doc/man/trac.1)
 
 # A table without rows may have no header, so each table gets a row.
 fill() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# doc/spec/metrics.md lists exactly the metrics that /metrics serves, each with its type.
+# doc/reference.md lists exactly the metrics that /metrics serves, each with its type.
 # area: server
 # cost: light
 set -euo pipefail
@@ -23,7 +23,7 @@ wait_for 20 "the clock is measured" prints '^tracd_clock_ahead_seconds ' metrics
 { metrics && echo '# TYPE tracd_sql_age_seconds gauge'; } | sed -n 's/^# TYPE //p' |
 	sort >"$WORK/served"
 # shellcheck disable=SC2016  # backquotes of Markdown
-sed -En 's/^\| `(tracd_[a-z_]+)` \| (gauge|counter) \|.*/\1 \2/p' doc/spec/metrics.md |
+sed -En 's/^\| `(tracd_[a-z_]+)` \| (gauge|counter) \|.*/\1 \2/p' doc/reference.md |
 	sort >"$WORK/documented"
-diff "$WORK/served" "$WORK/documented" >&2 || fail "/metrics (<) and doc/spec/metrics.md (>) differ"
+diff "$WORK/served" "$WORK/documented" >&2 || fail "/metrics (<) and doc/reference.md (>) differ"
 check_all

@@ -480,7 +480,7 @@ static bool is_figure(enum table table, struct span key)
 		ROW_WATCHES,       ROW_STOCK, ROW_STOCK_CLASS, ROW_STOCK_ORDER,
 		ROW_PATH,          ROW_BASIS, ROW_STALE,
 	};
-	/* The stock may name a phone by its serial number or by its IMEI (doc/spec/limits.md). */
+	/* The stock may name a phone by its serial number or by its IMEI (doc/reference.md). */
 	if (table == TABLE_DEVICES && world.has_phones
 	    && (key.data[0] == ROW_STOCK || key.data[0] == ROW_STOCK_ORDER))
 		return false;
