@@ -53,13 +53,16 @@ done
 is "$WHOLE"
 ((step > 3)) || fail "only $step requests were interrupted"
 
-say "an undo is killed before each request"
+# Each undo that stayed unfinished would add requests to the next, and this loop would never end.
+say "an undo is killed before each request, and is repeated"
 for ((step = 1; ; step++)); do
 	prepare
 	first=$(field shop own_size)
 	trac shop "${move[@]}"
 	killed $step undo "shop/$first-$((first + 3))" || break
 	[[ $(observe) = @("$WHOLE"|"$UNDONE") ]] || fail "step $step: $(observe)"
+	trac shop undo "shop/$first-$((first + 3))" >/dev/null
+	is "$UNDONE"
 done
 is "$UNDONE"
 
