@@ -54,8 +54,10 @@ $(BUILD)/callgrind/tracd: $(call obj,tests/bench/unconfined.c daemon/main.c) $(A
 	@ln -sfr $(addprefix $(BUILD)/bin/,tracd-net tracd-http) $(@D)
 	@echo $(lastword $(CC)) $$($(CC) -dumpversion) $$($(CC) -dumpmachine) $(OPTIMIZE) \
 		>$(@D)/compiler
+tests: $(BENCH)/many
+# Valgrind cannot run a sanitized program.
 ifndef SANITIZE
-tests: $(BUILD)/callgrind/tracd $(addprefix $(BENCH)/,client many year)
+tests: $(BUILD)/callgrind/tracd $(addprefix $(BENCH)/,client year)
 endif
 
 # records the instruction budgets of this compiler in tests/bench/budgets.tsv
