@@ -12,6 +12,8 @@ fi
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 installed mkfs.exfat mount.exfat-fuse mkfs.ext4 || { say "missing: exfatprogs or exfat-fuse"; exit 0; }
+# LeakSanitizer must trace trac, which the kernel forbids after a change of user.
+ASAN_OPTIONS+=:detect_leaks=0
 open_programs
 DRIVE=/media/marie/DRIVE MARIE=4711
 export TRAC_HOME=$WORK/shop

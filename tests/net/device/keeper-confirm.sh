@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-confirming never_received
+confirming never_received disputed foreign_disk held_elsewhere not_counted
 network alpha beta gamma
 # confirm ITEM AUTHOR: alpha confirms that it sent the item there, which ends all disputes
 confirm() {

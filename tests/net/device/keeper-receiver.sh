@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
+confirming disputed held_elsewhere not_counted other_maker
 network alpha beta
 numbers() {
 	trac hub indicators I03d I19 --member beta --json | jq -c '[.figures[].numerator]'
