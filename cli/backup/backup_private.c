@@ -30,12 +30,6 @@ static bool has_data(const char *folder, const char *name)
 	return home_path(folder, name, path) && stat(path, &st) == 0 && st.st_size > 0;
 }
 
-static bool has_file(const char *folder, const char *name)
-{
-	char path[PATH_MAX];
-	return home_path(folder, name, path) && access(path, F_OK) == 0;
-}
-
 bool private_is_old_file(const char *name)
 {
 	for (const struct old_backup_file *old = old_backup_files; old->name; old++) {
@@ -127,7 +121,7 @@ static int restore_old_files(const char *folder, const char *home, struct made *
 	char from[PATH_MAX], to[PATH_MAX];
 	for (const struct old_backup_file *old = old_backup_files; old->name; old++) {
 		const mode_t mode = strcmp(old->directory, PRIVATE_DIRECTORY) ? 0600 : 0660;
-		if (!has_file(folder, old->name))
+		if (!home_has(folder, old->name))
 			continue;
 		if (made_path(folder, old->name, from, f) < 0
 		    || made_path(home, old->path, to, f) < 0
@@ -199,7 +193,7 @@ static bool uses_database(const char *home)
 {
 	struct private_state state;
 	struct fault ignored;
-	if (!has_file(home, PRIVATE_PATH))
+	if (!home_has(home, PRIVATE_PATH))
 		return false;
 	struct private_db *db = private_open(home, PRIVATE_READ, &ignored);
 	const bool is_used = !db || contents_get_state(db, &state, &ignored) < 0 || state.changes;
@@ -222,7 +216,7 @@ int private_restore(const char *folder, const char *home, struct made *made, str
 	/* a backup has both if an older version has written over it after a downgrade */
 	if (restore_old_files(folder, home, made, f) < 0)
 		return -1;
-	if (!has_file(folder, PRIVATE_FILE))
+	if (!home_has(folder, PRIVATE_FILE))
 		return 1;
 	if (copy_database(folder, home, made, path, f) < 0)
 		return -1;
@@ -233,7 +227,7 @@ int private_replace(const char *folder, const char *home, struct made *made, cha
 		    struct fault *f)
 {
 	char copy[PATH_MAX];
-	const bool has_database = has_file(folder, PRIVATE_FILE);
+	const bool has_database = home_has(folder, PRIVATE_FILE);
 	*aside = '\0';
 	if (restore_old_files(folder, home, made, f) < 0
 	    || (has_database && copy_database(folder, home, made, copy, f) < 0))
@@ -248,9 +242,9 @@ int private_replace(const char *folder, const char *home, struct made *made, cha
 int private_read_held(const char *folder, struct private_held *out, struct fault *f)
 {
 	char path[PATH_MAX];
-	const bool has_database = has_file(folder, PRIVATE_FILE);
+	const bool has_database = home_has(folder, PRIVATE_FILE);
 	*out = (struct private_held){ .has_old_files = !has_database
-						       && has_file(folder, ARCHIVE_FILE) };
+						       && home_has(folder, ARCHIVE_FILE) };
 	for (const struct old_backup_file *old = old_backup_files; old->name; old++)
 		out->has_old_files |= has_data(folder, old->name);
 	if (!has_database)

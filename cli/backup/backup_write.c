@@ -9,7 +9,6 @@
 #include "cli/backup/manifest.h"
 #include "cli/backup/sealed_backup.h"
 #include "cli/core/output/lang.h"
-#include "cli/core/output/text.h"
 #include "store/files/folder.h"
 #include "store/files/hash_key.h"
 #include "store/home/saved.h"

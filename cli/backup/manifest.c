@@ -18,11 +18,6 @@
 #define FILE_LINE "file "
 #define ATTACHMENT_LINE FILE_LINE ATTACHMENTS "/"
 
-static bool starts_with(const char *line, const char *prefix)
-{
-	return !strncmp(line, prefix, strlen(prefix));
-}
-
 static DIR *open_attachments(const char *folder)
 {
 	char path[PATH_MAX];
@@ -101,10 +96,11 @@ static enum backup_state parse(FILE *manifest, const char *folder, int64_t *made
 	while (read_line(manifest, line)) {
 		if (!strcmp(line, "end"))
 			return BACKUP_COMPLETE;
-		if (starts_with(line, MADE_LINE)
+		if (text_starts_with(line, MADE_LINE)
 		    && civil_parse(line + strlen(MADE_LINE), 0, &made) == 0)
 			*made_ms = civil_to_ms(&made);
-		if (starts_with(line, FILE_LINE) && backup_is_file_name(line + strlen(FILE_LINE))
+		if (text_starts_with(line, FILE_LINE)
+		    && backup_is_file_name(line + strlen(FILE_LINE))
 		    && !made_exists(folder, line + strlen(FILE_LINE)))
 			return BACKUP_TRUNCATED;
 	}
@@ -142,7 +138,7 @@ void manifest_report_missing(const char *folder, const char *holder,
 		return;
 	while (read_line(manifest, line)) {
 		const char *name = line + strlen(ATTACHMENT_LINE);
-		if (!starts_with(line, ATTACHMENT_LINE)
+		if (!text_starts_with(line, ATTACHMENT_LINE)
 		    || made_exists(folder, line + strlen(FILE_LINE))
 		    || attachments_cover_one(name, held, &why) == 0)
 			continue;

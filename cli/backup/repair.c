@@ -10,7 +10,6 @@
 #include "cli/core/output/files.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
-#include "cli/core/output/text.h"
 #include "cli/node/store.h"
 #include "cli/terminal/person.h"
 #include "store/home/saved.h"

@@ -28,12 +28,6 @@ static const char *const kept_if_present[] = {
 };
 #define KEPT_COUNT (sizeof kept_if_present / sizeof *kept_if_present)
 
-static bool exists(const char *home, const char *name)
-{
-	char path[PATH_MAX];
-	return home_path(home, name, path) && access(path, F_OK) == 0;
-}
-
 static bool is_listed(struct span rest, const char *name)
 {
 	for (struct span line; span_take_line(&rest, &line);) {
@@ -75,8 +69,8 @@ int restore_home_open(struct restore_home *h, const char *path, struct fault *f)
 {
 	if (lock_home(h, path, f) < 0 || undo_interrupted(path, f) < 0)
 		return -1;
-	h->has_beneficiaries = exists(path, "private");
-	if (!exists(path, STORE_DATA))
+	h->has_beneficiaries = home_has(path, "private");
+	if (!home_has(path, STORE_DATA))
 		return 0;
 	return fault_set(f, FAULT_REFUSED,
 			 "%s/" STORE_DATA " already exists, and a database is never overwritten. "
@@ -102,8 +96,8 @@ int restore_home_begin(struct restore_home *h, struct fault *f)
 	if (access(path, F_OK) < 0)
 		made_note(&h->made, path);
 	buffer_init(&list, MARKER_BYTES_MAX);
-	for (size_t i = 0; !exists(h->path, STORE_DATA) && i < KEPT_COUNT; i++) {
-		if (!exists(h->path, kept_if_present[i]))
+	for (size_t i = 0; !home_has(h->path, STORE_DATA) && i < KEPT_COUNT; i++) {
+		if (!home_has(h->path, kept_if_present[i]))
 			write_format(&list, "%s\n", kept_if_present[i]);
 	}
 	const int rc = made_replace(path, (struct span){ list.data, list.used }, f);
@@ -142,7 +136,7 @@ static int write_note(struct restore_home *h, const char *name, const char *text
 
 int restore_home_mark(struct restore_home *h, struct fault *f)
 {
-	return exists(h->path, "restored") ? 0 : write_note(h, "restored", "from a backup\n", f);
+	return home_has(h->path, "restored") ? 0 : write_note(h, "restored", "from a backup\n", f);
 }
 
 int restore_home_note_entries(struct restore_home *h, uint64_t entries, struct fault *f)

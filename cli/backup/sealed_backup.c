@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include "cli/backup/sealed_keys.h"
-#include "cli/core/home/backup_label.h"
 #include "cli/core/home/drive_files.h"
 #include "store/files/folder.h"
 #include "store/files/sealed.h"

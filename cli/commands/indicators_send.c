@@ -5,7 +5,6 @@
 #include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
-#include "proto/counting/counting.h"
 #include "proto/wire/unpack.h"
 
 static void print_content(FILE *out, const Trac__EarlyReportReply *r)

@@ -37,12 +37,6 @@ static const struct setting *find_setting(const char *name, struct fault *f)
 	return NULL;
 }
 
-static int check_home(const char *home, struct fault *f)
-{
-	const enum home_state state = home_state(home);
-	return state == HOME_GOOD ? 0 : home_refuse(home, state, f);
-}
-
 /* --- reading --- */
 
 static json_t *value_json(const struct setting *t, const struct settings *s)
@@ -62,7 +56,7 @@ static int run_get(struct context *c, const struct arguments *a, struct fault *f
 	char value[SETTING_VALUE_SIZE];
 	struct settings s;
 	const struct setting *t = find_setting(a->operand[0], f);
-	if (!t || check_home(c->home, f) < 0 || settings_read(&s, c->home, f) < 0)
+	if (!t || home_check(c->home, f) < 0 || settings_read(&s, c->home, f) < 0)
 		return -1;
 	if (c->json)
 		return json_print(c->out, json_pack("{s:o}", t->name, value_json(t, &s)), f);
@@ -76,7 +70,7 @@ static int run_list(struct context *c, const struct arguments *a, struct fault *
 	struct settings s;
 	struct buffer line;
 	(void)a;
-	if (check_home(c->home, f) < 0 || settings_read(&s, c->home, f) < 0)
+	if (home_check(c->home, f) < 0 || settings_read(&s, c->home, f) < 0)
 		return -1;
 	json_t *all = c->json ? json_object() : NULL;
 	buffer_init(&line, CONF_BYTES_MAX);
@@ -200,7 +194,7 @@ static int run_set(struct context *c, const struct arguments *a, struct fault *f
 	struct settings changed = { 0 };
 	const struct setting *t = find_setting(a->operand[0], f);
 	if (!t || check_changeable(t, f) < 0 || take_values(t, a, &changed, f) < 0
-	    || check_home(c->home, f) < 0)
+	    || home_check(c->home, f) < 0)
 		return -1;
 	if (access(c->home, W_OK) < 0 && geteuid() != 0)
 		return fault_set(

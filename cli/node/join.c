@@ -212,12 +212,6 @@ static char *trim(char *text)
 	return text + strspn(text, " \t\r\n");
 }
 
-static int check_home(const char *home, struct fault *f)
-{
-	const enum home_state state = home_state(home);
-	return state == HOME_GOOD ? 0 : home_refuse(home, state, f);
-}
-
 static void warn_without_invitation(const struct context *c, const struct arguments *a)
 {
 	static const char *const names[] = { "title", "commune" };
@@ -252,7 +246,7 @@ static int join_by_text(struct context *c, const struct arguments *a, struct buf
 				 "again",
 				 INVITATION_PREFIX);
 	warn_without_invitation(c, a);
-	return check_home(c->home, f) < 0 ? -1 : add_join_line(c, trim(text), f);
+	return home_check(c->home, f) < 0 ? -1 : add_join_line(c, trim(text), f);
 }
 
 static int change_peers(struct context *c, const struct arguments *a, struct fault *f)
@@ -262,7 +256,7 @@ static int change_peers(struct context *c, const struct arguments *a, struct fau
 		return fault_set(f, FAULT_USAGE,
 				 "use --peer only with --address, and use --remove alone");
 	warn_without_invitation(c, a);
-	if (check_home(c->home, f) < 0 || home_refuse_standalone(c->home, f) < 0)
+	if (home_check(c->home, f) < 0 || home_refuse_standalone(c->home, f) < 0)
 		return -1;
 	return added ? join_peer_accept(c, added, given(a, "address"), f)
 		     : join_peer_remove(c, removed, f);
@@ -281,7 +275,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	if (given(a, "authority"))
 		return print_authority(c, f);
 	if (a->count == 0)
-		return check_home(c->home, f) < 0 ? -1 : print_join_line(c, f);
+		return home_check(c->home, f) < 0 ? -1 : print_join_line(c, f);
 	buffer_init(&text, TEXT_BYTES_MAX);
 	const int rc = join_by_text(c, a, &text, f);
 	buffer_clear(&text);

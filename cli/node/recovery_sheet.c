@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include "cli/core/home/drive_files.h"
-#include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/person.h"

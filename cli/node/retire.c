@@ -9,7 +9,6 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/logs/logs.h"
-#include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/core/provenance/provenance.h"
@@ -17,7 +16,6 @@
 #include "cli/terminal/wrap.h"
 #include "proto/calendar/civil.h"
 #include "proto/device/device.h"
-#include "proto/indicators/indicators.h"
 #include "proto/wire/unpack.h"
 #include "store/log/branch.h"
 #include "store/log/entries.h"

@@ -1100,7 +1100,7 @@ void brief_events(const struct brief *b, const struct life_line *line, unsigned 
 		if (is_listed(b->view, &line[i]))
 			listed[n++] = line[i];
 	}
-	print_rows(b, listed ? listed : line, listed ? n : count);
+	print_rows(b, listed, n);
 	const unsigned corrections = n < count ? count_corrections(line, count) : 0;
 	if (corrections)
 		say(b, INK_PLAIN,

@@ -9,7 +9,6 @@
 #include "cli/core/recording/recording.h"
 #include "cli/scan/talk_say.h"
 #include "proto/event/reflect.h"
-#include "proto/history/history.h"
 #include "proto/input/value.h"
 
 /* --- what is remembered from one device to the next --- */

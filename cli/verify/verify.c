@@ -86,11 +86,6 @@ const struct member *verify_author(const struct registry *r, const char *origin,
 /* Output of trac verify for a bundle: one sentence for each thing that is proved or cannot be
  * proved, and the resulting fault. */
 
-static const char *when(int64_t ms, bool french, char out[TIME_TEXT])
-{
-	return zone_time(ms, french, out);
-}
-
 #define KEY_TEXT 9
 static const char *key_text(const struct verifier *key, char out[KEY_TEXT])
 {
@@ -175,7 +170,7 @@ static void say_log(const struct context *c, const struct opened_bundle *b,
 		_("proved: the authority revoked a member (see statement %s of the member log, "
 		  "dated %s). In that member's log %s, entry %s and all later entries are "
 		  "therefore void. This file contains %u of the void entries\n"),
-		number_text(said.index, c->french, index), when(said.time_ms, c->french, day),
+		number_text(said.index, c->french, index), zone_time(said.time_ms, c->french, day),
 		safe_log(l->origin), number_text(l->author->revoked_from, c->french, from),
 		count[LINE_REVOKED]);
 }
@@ -464,7 +459,7 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 	fprintf(c->out, _("proved: the complete member log of %s, at size %s, is signed by the "
 			  "authority's key %s; its last statement is dated %s\n"),
 		safe(registry_network(b->registry)), number_text(l->size, c->french, size),
-		key_text(l->key, key), when(said.time_ms, c->french, last));
+		key_text(l->key, key), zone_time(said.time_ms, c->french, last));
 	if (memcmp(l->key->key, authority->key, KEY_SIZE))
 		fprintf(c->out, _("proved: the authority has replaced the key %s that you "
 				  "specified; its guardians (the people appointed to approve a new "
@@ -489,11 +484,11 @@ static int print(struct context *c, const struct view *v, const struct verifier 
 		fprintf(c->out, _("not proved: that this file contains every result of the search "
 				  "for \"%s\" made on %s. You have only the word of the node that "
 				  "made the file\n"), safe(m->query),
-			when(m->made_ms, c->french, day));
+			zone_time(m->made_ms, c->french, day));
 	else
 		fprintf(c->out, _("not proved: the file's completeness and its creation date (%s). "
 				  "Both are only claims by the node that made the file\n"),
-				when(m->made_ms, c->french, day));
+				zone_time(m->made_ms, c->french, day));
 	attested_print(attested, c->french, c->out);
 	fputc('\n', c->out);
 	return view_print(v, true, c->french, c->out, f);

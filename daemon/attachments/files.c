@@ -34,8 +34,6 @@
 /* Files that are looked at with one reading of the folder. */
 #define LOOK_FILES 1024
 
-#define NAME_MAX_BYTES (2 * HASH_SIZE + 16)
-
 struct upload {
 	bool used;
 	struct hash name;
@@ -58,7 +56,7 @@ static uint64_t on_disk(uint64_t size)
 	return (size + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
 }
 
-static void file_name(const struct hash *h, const char *ending, char out[NAME_MAX_BYTES])
+void files_write_name(const struct hash *h, const char *ending, char out[NAME_MAX_BYTES])
 {
 	hex_write(out, h->b, HASH_SIZE);
 	snprintf(out + 2 * HASH_SIZE, NAME_MAX_BYTES - 2 * HASH_SIZE, "%s", ending);
@@ -95,7 +93,7 @@ static void upload_end(struct attachment_files *a, struct upload *u, bool is_who
 {
 	char part[NAME_MAX_BYTES];
 	close(u->fd);
-	file_name(&u->name, ".part", part);
+	files_write_name(&u->name, ".part", part);
 	if (!is_whole) {
 		unlinkat(a->folder, part, 0);
 		a->used_bytes -= on_disk(u->size);
@@ -129,7 +127,7 @@ int64_t attachments_size(const struct attachments *self, const struct hash *name
 {
 	char file[NAME_MAX_BYTES];
 	struct stat st;
-	file_name(name, "", file);
+	files_write_name(name, "", file);
 	if (fstatat(self->files->folder, file, &st, AT_SYMLINK_NOFOLLOW) < 0
 	    || !S_ISREG(st.st_mode))
 		return -1;
@@ -158,7 +156,7 @@ long attachments_read(const struct attachments *self, const struct hash *name, u
 	char file[NAME_MAX_BYTES];
 	long got;
 	int fd;
-	file_name(name, "", file);
+	files_write_name(name, "", file);
 	fd = openat(self->files->folder, file, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
 		return fault_set(f, FAULT_ABSENT,
@@ -183,9 +181,9 @@ static int delete_file(struct attachments *self, const struct hash *name, struct
 		return fault_set(f, FAULT_ABSENT,
 				 "this node does not have that file. Run trac "
 				 "attach --list to see its files");
-	file_name(name, "", file);
-	file_name(name, ".readers", readers);
-	file_name(name, ".deleted", mark);
+	files_write_name(name, "", file);
+	files_write_name(name, ".readers", readers);
+	files_write_name(name, ".deleted", mark);
 	const int fd = openat(a->folder, mark, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0 || close(fd) < 0 || unlinkat(a->folder, file, 0) < 0)
 		return folder_fault(f, FOLDER, "cannot write to this directory");
@@ -233,7 +231,7 @@ static bool was_deleted(struct attachments *self, struct txn *t, const struct ha
 	struct position at;
 	struct stat st;
 	/* with the mark beside it, it was stored again since */
-	file_name(name, ".deleted", mark);
+	files_write_name(name, ".deleted", mark);
 	if (fstatat(self->files->folder, mark, &st, AT_SYMLINK_NOFOLLOW) == 0)
 		return false;
 	deleted_name(self, name, origin);
@@ -319,7 +317,7 @@ static struct upload *attachments_begin(struct attachment_files *a, const struct
 	u = free_upload(a, f);
 	if (!u)
 		return NULL;
-	file_name(name, ".part", part);
+	files_write_name(name, ".part", part);
 	fd = openat(a->folder, part, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0) {
 		folder_fault(f, FOLDER, "cannot write to this directory");
@@ -336,8 +334,8 @@ static int name_file(struct attachment_files *a, struct upload *u, struct fault 
 {
 	char part[NAME_MAX_BYTES], file[NAME_MAX_BYTES];
 	int rc = 0;
-	file_name(&u->name, ".part", part);
-	file_name(&u->name, "", file);
+	files_write_name(&u->name, ".part", part);
+	files_write_name(&u->name, "", file);
 	if (fsync(u->fd) < 0 || renameat(a->folder, part, a->folder, file) < 0)
 		rc = folder_fault(f, FOLDER, "cannot write to this directory");
 	upload_end(a, u, rc == 0);

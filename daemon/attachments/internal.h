@@ -69,6 +69,8 @@ struct transfers {
 
 int files_open(struct attachments *self, struct fault *f);
 void files_close(struct attachments *self);
+#define NAME_MAX_BYTES (2 * HASH_SIZE + 16)
+void files_write_name(const struct hash *h, const char *ending, char out[NAME_MAX_BYTES]);
 /* Adds a piece; the last one completes the file. Offset 0 starts again. If the file already exists,
  * pieces are accepted and ignored. */
 int attachments_add(struct attachments *self, const struct hash *name, uint64_t size,

@@ -244,8 +244,7 @@ static void piece(struct pending *p, const struct answer *a)
 	evhttp_send_reply_chunk(r, content);
 	evhttp_send_reply_end(r);
 out:
-	if (content)
-		evbuffer_free(content);
+	evbuffer_free(content);
 }
 
 static void answer(struct pending *p, const struct answer *a)

@@ -1,7 +1,6 @@
 /* Sends the totals of households that wait, for trac indicators send or for a retirement. */
 #include <string.h>
 
-#include "daemon/common/clock.h"
 #include "daemon/indicators/internal.h"
 
 static int check_state(const struct indicators *self, struct fault *f)

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "daemon/indicators/internal.h"
-#include "proto/wire/gossip.h"
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"
 

@@ -25,7 +25,6 @@
 #include "proto/wire/unpack.h"
 #include "store/derived/derived.h"
 #include "store/home/held_numbers.h"
-#include "store/home/saved.h"
 #include "store/log/entries.h"
 #include "store/private/people.h"
 #include "store/private/texts.h"

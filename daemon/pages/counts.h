@@ -19,7 +19,7 @@
 struct told {
 	uint64_t is;                   /* exact or a lower bound; 0 if it is unknown or secret */
 	enum figure_status status;
-	bool secret;                   /* files withhold it: public_number_is_withheld() */
+	bool secret;                   /* files have "secret" in its place */
 	bool never;                    /* it is not told of such a time, or not yet */
 };
 

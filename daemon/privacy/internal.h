@@ -11,7 +11,6 @@ struct privacy {
 	struct replication *replication;
 	struct privatedb *privatedb;
 	struct record *record;
-	struct indicators *indicators;
 	const struct settings *settings;
 	struct store *store;
 	struct registry *registry;

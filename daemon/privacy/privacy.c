@@ -45,7 +45,6 @@ struct privacy *privacy_create(const struct privacy_dependencies *d, struct faul
 		.replication = d->replication,
 		.privatedb = d->privatedb,
 		.record = d->record,
-		.indicators = d->indicators,
 		.settings = ledger_settings(d->ledger),
 		.store = ledger_store(d->ledger),
 		.registry = ledger_registry(d->ledger),

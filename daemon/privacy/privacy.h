@@ -16,7 +16,6 @@
 #ifndef TRAC_PRIVACY_PRIVACY_H
 #define TRAC_PRIVACY_PRIVACY_H
 
-#include "daemon/indicators/indicators.h"
 #include "daemon/keys/keys.h"
 #include "daemon/ledger/ledger.h"
 #include "daemon/privatedb/privatedb.h"
@@ -33,7 +32,6 @@ struct privacy_dependencies {
 	struct replication *replication;
 	struct privatedb *privatedb;
 	struct record *record;
-	struct indicators *indicators;
 };
 
 struct privacy *privacy_create(const struct privacy_dependencies *d, struct fault *f);

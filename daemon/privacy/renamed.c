@@ -184,8 +184,6 @@ struct looking {
 	struct txn *txn;
 	const char *author;
 	struct renamed found;
-	struct fault *fault;
-	int rc;
 };
 
 static void look_at_ident(void *ctx, const struct ident *id)
@@ -196,7 +194,7 @@ static void look_at_ident(void *ctx, const struct ident *id)
 	struct alias alias;
 	bool same;
 	own_alias(w->privacy, &said, &alias, &own);
-	if (w->rc == 0 && is_known(w->privacy, w->txn, &own, &said, &same) && !same)
+	if (is_known(w->privacy, w->txn, &own, &said, &same) && !same)
 		renamed_add(w->privacy, w->txn, said.value, said.scope, &said, &w->found);
 }
 
@@ -215,7 +213,7 @@ static uint64_t look_at_log(struct looking *w, uint32_t log, uint64_t from, unsi
 	const struct member *m = log_author(w->privacy->registry, w->txn, log);
 	const uint64_t end = log_size(w->txn, log);
 	w->author = m ? m->name : "";
-	for (; from < end && *left > 0 && w->rc == 0; from++, --*left)
+	for (; from < end && *left > 0; from++, --*left)
 		look_at_entry(w, (struct position){ log, from });
 	return from;
 }
@@ -223,7 +221,7 @@ static uint64_t look_at_log(struct looking *w, uint32_t log, uint64_t from, unsi
 void renamed_link_new(struct privacy *self)
 {
 	struct fault f;
-	struct looking w = { .privacy = self, .fault = &f };
+	struct looking w = { .privacy = self };
 	uint64_t reached[LOOKS_MAX];
 	uint32_t at[LOOKS_MAX];
 	unsigned left = TURN, count = 0;
@@ -233,7 +231,7 @@ void renamed_link_new(struct privacy *self)
 	if (!w.txn)
 		return;
 	const uint32_t last = followed_reached(w.txn, self->own->number) ? log_last(w.txn) : 0;
-	for (uint32_t log = 1; log <= last && left > 0 && count < LOOKS_MAX && w.rc == 0; log++) {
+	for (uint32_t log = 1; log <= last && left > 0 && count < LOOKS_MAX; log++) {
 		const uint64_t from = followed_reached(w.txn, log);
 
 		if (log == self->own->number || log == ledger_member_log(self->ledger)
@@ -243,14 +241,13 @@ void renamed_link_new(struct privacy *self)
 		reached[count++] = look_at_log(&w, log, from, &left);
 	}
 	txn_abort(w.txn);
-	if (w.rc == 0)
-		w.rc = renamed_record(self, &w.found, &f);
-	struct txn *t = w.rc == 0 && count > 0 ? ledger_write(self->ledger, &f) : NULL;
+	const int rc = renamed_record(self, &w.found, &f);
+	struct txn *t = rc == 0 && count > 0 ? ledger_write(self->ledger, &f) : NULL;
 	for (unsigned i = 0; t && i < count; i++)
 		followed_set_reached(t, at[i], reached[i]);
 	if (t)
 		ledger_settle(self->ledger);
-	if (w.rc < 0)
+	if (rc < 0)
 		log_line(LOG_ALERT, "cannot link redacted events to their corrected copies: %s",
 			 f.text);
 	free(w.found.at);

@@ -24,7 +24,6 @@ struct privatedb {
 	struct runtime *runtime;
 	struct keys *keys;
 	struct ledger *ledger;
-	struct replication *replication;
 	const struct settings *settings;
 	struct store *store;
 	struct registry *registry;

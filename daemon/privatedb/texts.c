@@ -48,17 +48,6 @@ bool privatedb_find_query_code(struct privatedb *self, const char *text, struct 
 	return connection_may_have_text(self, out->text) && privatedb_find_code(self, text, out);
 }
 
-bool privatedb_has_shared_code(const struct privatedb *self, const char *text)
-{
-	struct serial_readings r;
-	serial_readings(text, &r);
-	for (unsigned i = 0; i < r.count; i++) {
-		if (texts_find(self->texts, r.code[i].text))
-			return true;
-	}
-	return false;
-}
-
 /* --- new events --- */
 
 struct taking {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "daemon/query/internal.h"
+#include "proto/base/array.h"
 #include "proto/donation/donation.h"
 #include "proto/members/member.h"
 #include "proto/redaction/serial_code.h"
@@ -73,14 +74,9 @@ static int add_one(struct found *all, const struct found *one, struct fault *f)
 /* Orders the events and keeps each once: one may be about several devices. */
 static void sort_once(struct found *all)
 {
-	unsigned kept = 0;
-	if (all->count > 0)
-		qsort(all->at, all->count, sizeof *all->at, position_compare);
-	for (unsigned i = 0; i < all->count; i++) {
-		if (!kept || position_compare(&all->at[kept - 1], &all->at[i]))
-			all->at[kept++] = all->at[i];
-	}
-	all->count = kept;
+	if (all->count > 1)
+		all->count = array_sort_unique(all->at, all->count, sizeof *all->at,
+					       position_compare);
 }
 
 /* Adds the events that have a code as an identifier. */

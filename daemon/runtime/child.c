@@ -162,7 +162,6 @@ int child_start(struct child *c, struct fault *f)
 	if (c->ends > 0)
 		report_end(c, s.before);
 	c->last[0] = '\0';
-	c->pid = s.pid;
 	if (join(c, &s, f) < 0)
 		return -1;
 	alert_clear(c->runtime, topic_of(TOPIC_START, c->name));

@@ -197,7 +197,6 @@ struct child {
 	const char *name;
 	struct child_calls calls;
 	struct channel *channel; /* This is NULL while the child is down. */
-	pid_t pid;
 	unsigned restarts;
 	unsigned ends; /* This counts consecutive early ends. */
 	int64_t wait_ms;

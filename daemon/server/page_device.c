@@ -15,12 +15,10 @@
 #include "proto/counting/counting.h"
 #include "proto/device/device.h"
 #include "proto/event/event.h"
-#include "proto/event/keys.h"
 #include "proto/event/kind.h"
 #include "proto/ident/label.h"
 #include "proto/members/policy.h"
 #include "proto/note/receipt.h"
-#include "proto/redaction/erases.h"
 #include "proto/verdict/verdict.h"
 #include "proto/wire/unpack.h"
 

@@ -16,6 +16,7 @@
 #include <string.h>
 
 #include "daemon/usb/internal.h"
+#include "proto/base/array.h"
 #include "store/log/evidence.h"
 
 bool usb_must_keep_file(const struct usb *self)
@@ -85,13 +86,7 @@ static int by_id(const void *a, const void *b)
 /* Puts the logs in order, each once. Returns their number. */
 static uint32_t sort_logs(struct log_size *item, uint32_t all)
 {
-	uint32_t count = 0;
-	qsort(item, all, sizeof *item, by_id);
-	for (uint32_t i = 0; i < all; i++) {
-		if (count == 0 || !same_log(&item[count - 1].log, &item[i].log))
-			item[count++] = item[i];
-	}
-	return count;
+	return array_sort_unique(item, all, sizeof *item, by_id);
 }
 
 /* Fills item with the logs that this node wants. */

@@ -29,3 +29,17 @@ void array_extend(void *array, unsigned *count, unsigned new_count, size_t item_
 	memcpy(array, &items, sizeof items);
 	*count = new_count;
 }
+
+unsigned array_sort_unique(void *items, size_t count, size_t item_size,
+			   int (*compare)(const void *, const void *))
+{
+	char *item = items;
+	unsigned kept = 0;
+	if (count > 1)
+		qsort(items, count, item_size, compare);
+	for (size_t i = 0; i < count; i++) {
+		if (kept == 0 || compare(item + (kept - 1) * item_size, item + i * item_size) != 0)
+			memmove(item + kept++ * item_size, item + i * item_size, item_size);
+	}
+	return kept;
+}

@@ -19,4 +19,9 @@ void array_grow(void *array, unsigned *room, size_t item_size);
 
 void array_extend(void *array, unsigned *count, unsigned new_count, size_t item_size);
 
+/* Sorts the items, and keeps one of those that compare equal. Returns how many are left. items may
+ * be NULL if count is 0. */
+unsigned array_sort_unique(void *items, size_t count, size_t item_size,
+			   int (*compare)(const void *, const void *));
+
 #endif

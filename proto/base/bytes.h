@@ -106,5 +106,7 @@ long base64_url_read(void *to, size_t room, const char *text);
 
 /* True for valid UTF-8 without control characters (below 0x20, 0x7f, U+0080 to U+009F). */
 bool text_is_clean(const char *text, size_t size);
+bool text_starts_with(const char *text, const char *start);
+bool text_ends_with(const char *text, const char *end);
 
 #endif

@@ -19,4 +19,9 @@ size_t character_boundary(const char *text, size_t at);
  * begins no character. */
 bool character_is_hidden(uint32_t c);
 
+static inline bool is_digit(char c)
+{
+	return c >= '0' && c <= '9';
+}
+
 #endif

@@ -121,3 +121,14 @@ size_t text_mark_size(const void *text, size_t size)
 	const size_t mark = strlen(BYTE_ORDER_MARK);
 	return size >= mark && !memcmp(text, BYTE_ORDER_MARK, mark) ? mark : 0;
 }
+
+bool text_starts_with(const char *text, const char *start)
+{
+	return !strncmp(text, start, strlen(start));
+}
+
+bool text_ends_with(const char *text, const char *end)
+{
+	const size_t size = strlen(text), tail = strlen(end);
+	return size >= tail && !strcmp(text + size - tail, end);
+}

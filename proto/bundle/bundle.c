@@ -449,10 +449,7 @@ static int open_members(struct opened_bundle *b, const uint8_t authority_key[KEY
 
 static int open_logs(struct opened_bundle *b, struct fault *f)
 {
-	if (prove_logs(b, f) || bundle_forks(b, f))
-		return -1;
-	b->known_count = (unsigned)b->message->n_known;
-	return 0;
+	return prove_logs(b, f) || bundle_forks(b, f) ? -1 : 0;
 }
 
 /* Reads the message and checks its form. */

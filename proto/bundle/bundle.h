@@ -88,7 +88,6 @@ struct opened_bundle {
 	struct proved_log *log;         /* owned; the member log first */
 	unsigned fork_count;
 	struct proved_fork *fork;       /* owned */
-	unsigned known_count;           /* message->known was checked: text, held <= size */
 };
 
 /*

@@ -54,11 +54,7 @@ static bool said_at(const struct opened_bundle *b, size_t i,
 	Trac__Statement *s = statement_at(b, i);
 	const bool found = s && is(s, what);
 	if (found)
-		*out = (struct said){
-			.index = i, .time_ms = s->time_ms,
-			.reason = s->body_case == TRAC__STATEMENT__BODY_REVOKE ?
-				s->revoke->reason : 0,
-		};
+		*out = (struct said){ .index = i, .time_ms = s->time_ms };
 	unpack_free(s);
 	return found;
 }

@@ -12,7 +12,6 @@
 struct said {
 	uint64_t index;
 	int64_t time_ms;                /* by the authority's clock */
-	unsigned reason;                /* for a revocation: enum RevokeReason; else 0 */
 };
 
 /* The last statement of the log. */

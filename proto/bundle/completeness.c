@@ -163,14 +163,8 @@ static int missing_compare(const void *left, const void *right)
 
 static void sort_missing(struct completeness *c)
 {
-	unsigned kept = 0;
-	if (c->missing_count > 1)
-		qsort(c->missing, c->missing_count, sizeof *c->missing, missing_compare);
-	for (unsigned i = 0; i < c->missing_count; i++) {
-		if (kept == 0 || missing_compare(&c->missing[kept - 1], &c->missing[i]) != 0)
-			c->missing[kept++] = c->missing[i];
-	}
-	c->missing_count = kept;
+	c->missing_count = array_sort_unique(c->missing, c->missing_count, sizeof *c->missing,
+					     missing_compare);
 }
 
 void completeness_check(struct completeness *out, const struct opened_bundle *b, struct span all,

@@ -3,14 +3,10 @@
 
 #include <string.h>
 
+#include "proto/base/character.h"
 #include "proto/base/limits.h"
 #include "proto/calendar/civil.h"
 #include "proto/ident/data.h"
-
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
 
 /* 01 to 95 without 20, 2A, 2B, and 97x, 98x beyond the seas; 00, 96 and 99 are no place. */
 void commune_department(const char *commune, char out[4])

@@ -8,11 +8,6 @@
 
 #define DAY_MS INT64_C(86400000)
 
-static bool is_temporary(const Trac__MadeAvailable *b)
-{
-	return b->mode == TRAC__MODE__LOAN || b->mode == TRAC__MODE__RENTAL;
-}
-
 /* Returns true if the event is a departure, and has taken effect. */
 static bool is_departure(const struct life_line *line)
 {
@@ -30,7 +25,7 @@ static bool is_departure(const struct life_line *line)
 static bool is_gift_or_sale(const struct life_line *departure)
 {
 	return departure && departure->state == STATE_DISTRIBUTED
-	       && !is_temporary(departure->input->event->made_available);
+	       && !mode_is_lent(departure->input->event->made_available->mode);
 }
 
 const struct life_line *life_departure(const struct life *l, unsigned cycle, const char *member)
@@ -84,7 +79,7 @@ const struct life_input *life_loan(const struct life *l)
 	if (l->state != STATE_DISTRIBUTED)
 		return NULL;
 	const struct life_line *last = life_find_last(l, ANY_CYCLE, EVENT_KIND(MADE_AVAILABLE));
-	return last && is_temporary(last->input->event->made_available) ? last->input : NULL;
+	return last && mode_is_lent(last->input->event->made_available->mode) ? last->input : NULL;
 }
 
 static bool is_at(const struct life_line *line, const char *member)

@@ -110,6 +110,8 @@ const struct ident *life_mistyped_serial(const struct life *l);
 /* Returns that serial number of the device, or NULL. Both texts are normalised. If `maker` is NULL,
  * any maker matches, and an identifier that has one is preferred. */
 const struct ident *life_serial(const struct life *l, const char *value, const char *maker);
+/* Returns true if the device has this normalised identifier. */
+bool life_bears(const struct life *l, const char *value);
 
 /* The equipment of a device, as last recorded. A member is NULL or 0 if it is unknown. */
 struct specs {

@@ -73,6 +73,15 @@ const struct life_line *life_find_entry(const struct life *l, const char *refere
 	return NULL;
 }
 
+bool life_bears(const struct life *l, const char *value)
+{
+	for (unsigned i = 0; i < l->ident_count; i++) {
+		if (!ident_is_of_part(l->ident[i].kind) && !strcmp(l->ident[i].value, value))
+			return true;
+	}
+	return false;
+}
+
 /* Only its author can retract an event. */
 static bool is_correction_of(const struct life_line *line, const struct life_input *target)
 {

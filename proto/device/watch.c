@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/history/history.h"
 
 static const char *const names[WATCH_KINDS] = {
@@ -96,12 +97,6 @@ int lives_watch(const struct lives *l, const struct parts *p, struct watch **out
 	list = (struct watchlist){ .entry = *out };
 	add_devices(&list, l);
 	add_disks(&list, p);
-	qsort(list.entry, list.count, sizeof *list.entry, compare_entries);
 	/* The alarms that one event raises for several disks of a device become one entry. */
-	unsigned kept = 0;
-	for (unsigned i = 0; i < list.count; i++) {
-		if (kept == 0 || compare_entries(&list.entry[kept - 1], &list.entry[i]) != 0)
-			list.entry[kept++] = list.entry[i];
-	}
-	return (int)kept;
+	return (int)array_sort_unique(list.entry, list.count, sizeof *list.entry, compare_entries);
 }

@@ -245,6 +245,7 @@ bool lot_is(const char *named, const char *wanted);
 bool life_names_lot(const struct life *l, const char *lot);
 /* Writes the year and the month of an event, in its own time zone. */
 void line_month(const struct life_line *line, unsigned *year, unsigned *month);
+unsigned line_year(const struct life_line *line);
 
 /* --- Summaries (summary.c) --- */
 

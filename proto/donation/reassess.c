@@ -4,7 +4,6 @@
 #include "proto/base/hashtable.h"
 #include "proto/donation/internal.h"
 #include "proto/event/fact.h"
-#include "proto/event/keys.h"
 
 uint64_t claim_hash(const char *device, unsigned cycle, enum claim_type type, unsigned value)
 {

@@ -19,7 +19,7 @@ void line_month(const struct life_line *line, unsigned *year, unsigned *month)
 	*month = (unsigned)day.month;
 }
 
-static unsigned line_year(const struct life_line *line)
+unsigned line_year(const struct life_line *line)
 {
 	unsigned year, month;
 	line_month(line, &year, &month);
@@ -94,15 +94,6 @@ static void assign_year(const struct donation *p, struct donor_device *d)
 
 /* --- A list --- */
 
-static bool has_identifier(const struct life *l, const char *value)
-{
-	for (unsigned i = 0; i < l->ident_count; i++) {
-		if (!ident_is_of_part(l->ident[i].kind) && strcmp(l->ident[i].value, value) == 0)
-			return true;
-	}
-	return false;
-}
-
 /* Like donor_list(), among the devices that `holder` has had, unless that is NULL. */
 static unsigned find_listed(const struct lives *lives, const char *typed, const char *holder,
 			    bool *is_listed)
@@ -114,7 +105,7 @@ static unsigned find_listed(const struct lives *lives, const char *typed, const 
 		const struct life *l = &lives->life[i];
 		bool is_named = false;
 		for (unsigned k = 0; k < readings && !l->is_shadowed; k++)
-			is_named |= has_identifier(l, value[k]);
+			is_named |= life_bears(l, value[k]);
 		if (!is_named || (holder && !life_was_held_by(l, holder)))
 			continue;
 		found++;

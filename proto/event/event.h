@@ -39,6 +39,12 @@ static inline bool mode_is_sale(Trac__Mode mode)
 	return mode == TRAC__MODE__SOLIDARITY_SALE || mode == TRAC__MODE__MARKET_SALE;
 }
 
+/* Returns true if the device must come back. */
+static inline bool mode_is_lent(Trac__Mode mode)
+{
+	return mode == TRAC__MODE__LOAN || mode == TRAC__MODE__RENTAL;
+}
+
 /* Refusals that are asked about: fault_is(). */
 extern const char event_too_old[], event_needs_device[], event_missing_because[];
 /* Returns true if event_check() failed for lack of a field, and writes its path, such as

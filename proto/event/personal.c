@@ -3,12 +3,8 @@
 
 #include <string.h>
 
+#include "proto/base/character.h"
 #include "proto/event/words.h"
-
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
 
 static bool is_letter(char c)
 {

@@ -7,6 +7,8 @@
 
 #include <assert.h>
 
+#include "proto/event/event.h"
+
 #define BIT(name) (1u << STATE_##name)
 #define FINAL (BIT(REFUSED) | BIT(DISMANTLED) | BIT(WEEE) | BIT(LOST))
 #define WORKED (BIT(IDENTIFIED) | BIT(AUDITED) | BIT(IN_WORK) | BIT(REFURBISHED) | BIT(STOCKED) \
@@ -180,15 +182,10 @@ bool event_goes_to_intermediary(const Trac__Event *e)
 	       && e->made_available->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 }
 
-static bool is_lent(const Trac__MadeAvailable *b)
-{
-	return b->mode == TRAC__MODE__LOAN || b->mode == TRAC__MODE__RENTAL;
-}
-
 bool hand_over_continues(const Trac__MadeAvailable *last, const Trac__MadeAvailable *next)
 {
 	return last->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY
-	       || (is_lent(last) && !is_lent(next));
+	       || (mode_is_lent(last->mode) && !mode_is_lent(next->mode));
 }
 
 static const struct {

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/array.h"
 #include "proto/grouping/internal.h"
 
 /* Limits chains of corrections, which may be circular. */
@@ -46,15 +47,6 @@ static int compare_members(const void *left, const void *right)
 	return (a->entry > b->entry) - (a->entry < b->entry);
 }
 
-static void sort_members(struct groups *out, size_t used)
-{
-	qsort(out->member, used, sizeof *out->member, compare_members);
-	for (size_t i = 0; i < used; i++) {
-		if (i == 0 || compare_members(&out->member[i - 1], &out->member[i]) != 0)
-			out->member[out->member_count++] = out->member[i];
-	}
-}
-
 /* Numbers the devices by their first entry and lists their entries. */
 void members_list(struct grouping *g, struct groups *out)
 {
@@ -78,7 +70,8 @@ void members_list(struct grouping *g, struct groups *out)
 			out->member[used++] = (struct group_member){ j->group, e };
 		}
 	}
-	sort_members(out, used);
+	out->member_count = array_sort_unique(out->member, used, sizeof *out->member,
+					      compare_members);
 	free(number);
 	free(shown);
 }

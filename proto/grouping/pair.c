@@ -137,14 +137,7 @@ static int compare_ties(const void *left, const void *right)
 
 void ties_sort(struct grouping *g)
 {
-	size_t kept = 0;
-	if (g->tie_count > 0)
-		qsort(g->tie, g->tie_count, sizeof *g->tie, compare_ties);
-	for (size_t i = 0; i < g->tie_count; i++) {
-		if (kept == 0 || compare_ties(&g->tie[kept - 1], &g->tie[i]) != 0)
-			g->tie[kept++] = g->tie[i];
-	}
-	g->tie_count = kept;
+	g->tie_count = array_sort_unique(g->tie, g->tie_count, sizeof *g->tie, compare_ties);
 }
 
 void pairs_find(struct grouping *g)

@@ -416,7 +416,6 @@ static struct disk_entry describe_entry(const struct item *i)
 		.may_be_duplicate = e->may_be_duplicate,
 		.is_presumed_removed = e->is_presumed_removed,
 		.is_fitted = e->is_fitted,
-		.is_listed = i->looks.listed,
 		.is_retired = e->is_retired || i->obsolete,
 	};
 	if (e->removal) {

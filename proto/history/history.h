@@ -154,7 +154,6 @@ struct disk_entry {
 	bool may_be_duplicate;    /* It may be the disk of an earlier entry. */
 	bool is_presumed_removed; /* A removal that names no disk may have been of it. */
 	bool is_fitted;
-	bool is_listed;  /* An inventory has found the disk. */
 	bool is_retired; /* It was out of use and had no data before the device last came back. */
 };
 

@@ -222,9 +222,6 @@ struct public_number {
 	bool is_secret;  /* it is published, but omits what could identify a household */
 };
 
-/* Returns true if files have "secret" in place of a sum. A sum with a published part is a lower
- * bound instead. */
-bool public_number_is_withheld(const struct public_number *n);
 struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b);
 
 /* --- sums --- */

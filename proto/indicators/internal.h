@@ -55,7 +55,7 @@ struct figure_sum {
 	unsigned structure_count, structure_room;
 	struct structure_sum *structure;
 	struct figure_frame frame;
-	enum { SUM_WELL, SUM_NO_MEMORY, SUM_GROUPS, SUM_POINTS } failed;
+	enum { SUM_WELL, SUM_GROUPS, SUM_POINTS } failed;
 };
 
 /* Computes the measures that are not sums. */

@@ -31,11 +31,6 @@ struct qualified figure_status_of(uint64_t counted, const struct figure_doubts *
 
 /* --- public numbers --- */
 
-bool public_number_is_withheld(const struct public_number *n)
-{
-	return n->is_secret && !n->counted;
-}
-
 struct qualified public_number_qualify(const struct public_number *n, const struct backlog *b)
 {
 	/* Silence is selected alike by the place of the workshop and by the destination. */

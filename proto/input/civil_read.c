@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/character.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/ident/fold.h"
@@ -19,11 +20,6 @@ struct typed {
 	bool has_word;                 /* the month is a word */
 	char sign;                     /* between the parts */
 };
-
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
 
 static bool is_letter(char c)
 {

@@ -135,19 +135,13 @@ static const struct {
 	{ "_hours", "h", 1 }, { "_hours", "heures", 1 }, { "_hours", "hours", 1 },
 };
 
-static bool ends_with(const char *text, const char *end)
-{
-	size_t size = strlen(text), tail = strlen(end);
-	return size >= tail && strcmp(text + size - tail, end) == 0;
-}
-
 /* The size of a unit in that of the field; 0: unknown. */
 static uint64_t unit_size(const char *name, const char *unit)
 {
 	if (*unit == '\0')
 		return 1;
 	for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
-		if (word_is(unit, units[i].word) && ends_with(name, units[i].end))
+		if (word_is(unit, units[i].word) && text_ends_with(name, units[i].end))
 			return units[i].size;
 	}
 	return 0;
@@ -199,7 +193,7 @@ static int value_cents(const char *name, const char *text, uint64_t *out, struct
 int value_number(const char *name, const char *text, uint64_t *out, struct fault *f)
 {
 	struct quantity q;
-	if (ends_with(name, "_cents"))
+	if (text_ends_with(name, "_cents"))
 		return value_cents(name, text, out, f);
 	if (value_digits(text, out))
 		return 0;
@@ -208,7 +202,7 @@ int value_number(const char *name, const char *text, uint64_t *out, struct fault
 	if (size > 1 && q.is_doubtful)
 		return refuse_doubtful(name, text, &q, f);
 	/* the size of a disk in GB is rounded anyway */
-	const bool bytes = ends_with(name, "_bytes");
+	const bool bytes = text_ends_with(name, "_bytes");
 	if (size > 0 && quantity_scale(&q, size, bytes && size > 1, out))
 		return 0;
 	if (bytes)

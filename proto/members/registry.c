@@ -175,7 +175,6 @@ int registry_apply(struct registry *r, uint64_t index, struct span statement, st
 	if (c.is_final)
 		registry_keep_final(r, &c.closed);
 	apply_keys(r, &c);
-	r->last = c.kind;
 	r->size++;
 	return 0;
 }
@@ -227,11 +226,6 @@ void registry_destroy(struct registry *r)
 uint64_t registry_size(const struct registry *r)
 {
 	return r->size;
-}
-
-Trac__Statement__BodyCase registry_last(const struct registry *r)
-{
-	return r->last;
 }
 
 const char *registry_network(const struct registry *r)

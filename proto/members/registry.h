@@ -57,7 +57,6 @@ struct closed_log {
 	struct verifier key;                /* signs its heads; named by the origin */
 	uint64_t size;
 	struct hash root;
-	int64_t closed_ms;
 };
 
 struct guardians;
@@ -82,8 +81,6 @@ int registry_replay(struct registry *r, uint64_t index, struct span statement, s
 int registry_check(const struct registry *r, struct span statement, struct fault *f);
 
 uint64_t registry_size(const struct registry *r);       /* number of statements applied */
-/* The kind of the last one. */
-Trac__Statement__BodyCase registry_last(const struct registry *r);
 const char *registry_network(const struct registry *r);
 /* The verifier of the member log with its current key, and the id of that log. */
 const struct verifier *registry_verifier(const struct registry *r);

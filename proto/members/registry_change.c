@@ -220,7 +220,6 @@ static int change_of(const struct registry *r, const Trac__Statement *s,
 {
 	const struct statement_type *type = type_of(s);
 	memset(c, 0, sizeof *c);
-	c->kind = s->body_case;
 	if (!type)
 		return fault_set(f, FAULT_INPUT, "the member log contains a kind of statement that "
 				 "this version does not know. Update this program");
@@ -234,7 +233,6 @@ static int change_of(const struct registry *r, const Trac__Statement *s,
 						 "that founds the network", type->name);
 	if (type->change(r, s, c, f))
 		return -1;
-	c->closed.closed_ms = s->time_ms;
 	if (!c->target && !c->guards) {
 		c->member.admitted_index = r->size;
 		c->member.admitted_ms = s->time_ms;

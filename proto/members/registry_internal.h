@@ -30,7 +30,6 @@ struct registry {
 	struct verifier verifier;       /* of the member log */
 	struct log_id log;              /* of the member log */
 	uint64_t size;
-	Trac__Statement__BodyCase last; /* kind of the last statement */
 	bool is_replaying; /* during registry_replay() */
 	unsigned count, room;
 	struct member *member;          /* owned; room of them */
@@ -50,7 +49,6 @@ struct registry {
 
 /* The effect of a statement: a new member (target is NULL) or new fields of a member. */
 struct change {
-	Trac__Statement__BodyCase kind;
 	struct member *target;          /* borrowed from the registry */
 	struct member member;           /* its new value */
 	bool closes;                    /* closes its log: closed is set */

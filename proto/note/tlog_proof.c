@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "proto/note/checkpoint.h"
+
 static const char head[] = "c2sp.org/tlog-proof@v1";
 
 void tlog_proof_write(const struct tlog_proof *p, struct buffer *out)
@@ -31,19 +33,7 @@ static bool line_is(struct span line, const char *text)
 
 static int parse_index(struct span line, uint64_t *out)
 {
-	const uint8_t *at = line.data + 6;
-	size_t size = begins(line, "index ") ? line.size - 6 : 0;
-	uint64_t n = 0;
-	if (size == 0 || (size > 1 && at[0] == '0'))
-		return -1;
-	for (size_t i = 0; i < size; i++) {
-		unsigned digit = (unsigned)at[i] - '0';
-		if (digit > 9 || n > (UINT64_MAX - digit) / 10)
-			return -1;
-		n = 10 * n + digit;
-	}
-	*out = n;
-	return 0;
+	return span_take_word(&line, "index ") ? checkpoint_size_read(line, out) : -1;
 }
 
 static int parse_path(struct span *bytes, struct proof *path, struct fault *f)

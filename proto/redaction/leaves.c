@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/base/character.h"
 #include "proto/base/known_good.h"
 #include "proto/event/check.h"
 #include "proto/event/personal.h"
@@ -21,11 +22,6 @@ struct letters {
 	size_t size;
 	bool has_vowel, after_digit, before_digit;
 };
-
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
 
 /* '~' is a letter of another alphabet. */
 static bool is_letter(char c)

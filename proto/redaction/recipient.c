@@ -3,18 +3,13 @@
 
 #include <string.h>
 
+#include "proto/event/event.h"
 #include "proto/event/kind.h"
 #include "proto/wire/unpack.h"
 
 static bool is_given(const Trac__Event *e)
 {
 	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE;
-}
-
-/* Others have to know that the device comes back. */
-static bool is_lent(const Trac__MadeAvailable *b)
-{
-	return b->mode == TRAC__MODE__LOAN || b->mode == TRAC__MODE__RENTAL;
 }
 
 /* What is not named here stays, and so does each field that a later version adds. */
@@ -30,7 +25,8 @@ static void hide_given(Trac__MadeAvailable *b, enum stays what)
 	b->to_owner = all.to_owner;
 	b->has_exchange = all.has_exchange;
 	b->exchange = all.exchange;
-	if (what < STAYS_PRICE || is_lent(&all)) {
+	/* Others have to know that a lent device comes back. */
+	if (what < STAYS_PRICE || mode_is_lent(all.mode)) {
 		b->has_mode = all.has_mode;
 		b->mode = all.mode;
 	}
@@ -101,7 +97,7 @@ enum stays recipient_stays(const Trac__Event *logged)
 	const Trac__MadeAvailable *b = is_given(logged) ? logged->made_available : NULL;
 	if (!logged->has_kept)
 		return STAYS_NAME;
-	return b && !b->has_price_cents && (!b->has_mode || is_lent(b)) ? STAYS_PRICE :
+	return b && !b->has_price_cents && (!b->has_mode || mode_is_lent(b->mode)) ? STAYS_PRICE :
 		STAYS_HOUSEHOLD;
 }
 

@@ -48,7 +48,7 @@ static bool grid_has(Trac__DeviceType type)
 	return false;
 }
 
-static bool search_grids(Trac__DeviceType type, int function, bool needed_only)
+static bool search_grids(Trac__DeviceType type, int function)
 {
 	const char *word = word_of(&trac__function__descriptor, function, false);
 	const char *of = word_of(&trac__device_type__descriptor, (int)type, false);
@@ -57,18 +57,18 @@ static bool search_grids(Trac__DeviceType type, int function, bool needed_only)
 		const char *const *cell = row.cell;
 		if (strcmp(cell[CELL_FUNCTION], word) != 0 || !grid_row_is_of(i, of))
 			continue;
-		return !needed_only || strcmp(cell[CELL_NEEDED], "yes") == 0;
+		return strcmp(cell[CELL_NEEDED], "yes") == 0;
 	}
 	return false;
 }
 
-static bool grid_names(Trac__DeviceType type, int function, bool needed_only)
+static bool grid_names(Trac__DeviceType type, int function)
 {
-	const int question[] = { (int)type, function, needed_only };
+	const int question[] = { (int)type, function };
 	const struct span key = { (const uint8_t *)question, sizeof question };
 	int answer;
 	if (!known_answer(&data_grids, key, &answer)) {
-		answer = search_grids(type, function, needed_only);
+		answer = search_grids(type, function);
 		now_known_answer(&data_grids, key, answer);
 	}
 	return answer;
@@ -118,7 +118,7 @@ static void pass_whole(struct test_facts *f, int at)
 static bool is_complete(const struct test_facts *f, Trac__DeviceType type, int at)
 {
 	for (int i = 0; i < FUNCTION_SLOTS; i++) {
-		if (f->function[i].tested != at && grid_names(type, i, true))
+		if (f->function[i].tested != at && grid_names(type, i))
 			return false;
 	}
 	return grid_has(type);
@@ -202,7 +202,7 @@ static void tests_find(const struct judged *j, struct test_facts *out)
 
 static bool function_is_untested(const struct judged *j, const struct test_facts *f, int function)
 {
-	return f->function[function].tested < 0 && grid_names(j->life->type, function, true);
+	return f->function[function].tested < 0 && grid_names(j->life->type, function);
 }
 
 uint32_t cycle_untested(const struct lives *l, unsigned life, unsigned cycle)

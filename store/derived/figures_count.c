@@ -57,11 +57,6 @@ static void done_check(struct pass *p, struct txn *t)
 
 /* --- counting --- */
 
-static bool stop_at_large(void *ctx, const struct ident *id, struct position at)
-{
-	return device_is_large(ctx, id, at);
-}
-
 static bool has_events(const struct lookup_result *c)
 {
 	for (unsigned i = 0; i < c->count; i++) {

@@ -22,14 +22,7 @@ static int key_compare(const void *a, const void *b)
 
 static void paths_sort(struct paths *p)
 {
-	unsigned kept = 0;
-	if (p->count > 1)
-		qsort(p->key, p->count, sizeof *p->key, key_compare);
-	for (unsigned i = 0; i < p->count; i++) {
-		if (kept == 0 || key_compare(p->key[i], p->key[kept - 1]) != 0)
-			memmove(p->key[kept++], p->key[i], DEVICE_KEY);
-	}
-	p->count = kept;
+	p->count = array_sort_unique(p->key, p->count, sizeof *p->key, key_compare);
 }
 
 bool paths_equal(const struct paths *a, const struct paths *b)

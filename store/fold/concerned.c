@@ -66,11 +66,6 @@ static void queue_phones(struct concerned *c, const char *serial)
 	candidates_end(&found);
 }
 
-static bool stop_at_large(void *txn, const struct ident *id, struct position at)
-{
-	return device_is_large(txn, id, at);
-}
-
 /* Queues the events of the entry's device, and of the devices that have had its disks. */
 static void queue_closure(struct concerned *c, struct position at)
 {

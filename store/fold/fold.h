@@ -32,6 +32,8 @@ void device_watch_large(const struct lookup_result *c, struct txn *t,
 /* True if this identifier, or the event at this position when id is NULL, leads to a device that is
  * too large. */
 bool device_is_large(struct txn *t, const struct ident *id, struct position at);
+/* The same as the callback of a struct lookup_query. */
+bool stop_at_large(void *txn, const struct ident *id, struct position at);
 /* Remembers a device that was cut, so that it is not read again for each of its events. */
 void device_mark_large(const struct lookup_result *c, struct txn *t);
 /* The same for a medium that leads to too many devices. */

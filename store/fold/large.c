@@ -38,6 +38,11 @@ bool device_is_large(struct txn *t, const struct ident *id, struct position at)
 	       && v.size == large.size;
 }
 
+bool stop_at_large(void *txn, const struct ident *id, struct position at)
+{
+	return device_is_large(txn, id, at);
+}
+
 void medium_mark_large(const struct ident *id, struct txn *t)
 {
 	uint8_t key[IDENT_KEY];

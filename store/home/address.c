@@ -6,17 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/base/bytes.h"
+
 #define DIGITS "0123456789"
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ" DIGITS ".-_"
 
-static bool starts_with(const char *text, const char *prefix)
-{
-	return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 static const char *skip_scheme(const char *text)
 {
-	return starts_with(text, ADDRESS_SCHEME) ? text + strlen(ADDRESS_SCHEME) : text;
+	return text_starts_with(text, ADDRESS_SCHEME) ? text + strlen(ADDRESS_SCHEME) : text;
 }
 
 /* Returns the length of the host with which the text begins, or 0. */
@@ -47,7 +44,7 @@ bool address_read(const char *text, enum address_use use, char out[ADDRESS_MAX +
 	if (port < 0 || (use == ADDRESS_NODE && (port == 0 || *host == '*')))
 		return false;
 	/* ZeroMQ binds no host name. */
-	if (use == ADDRESS_LISTEN && starts_with(host, "localhost:"))
+	if (use == ADDRESS_LISTEN && text_starts_with(host, "localhost:"))
 		host = "127.0.0.1:";
 	if (snprintf(address, sizeof address, "%s%.*s:%ld",
 		     use == ADDRESS_HTTP ? "" : ADDRESS_SCHEME, (int)measure_host(host), host, port)
@@ -60,15 +57,15 @@ bool address_read(const char *text, enum address_use use, char out[ADDRESS_MAX +
 bool address_is_loopback(const char *address)
 {
 	const char *host = skip_scheme(address);
-	return (starts_with(host, "127.") && host[strspn(host, DIGITS ".")] == ':')
-	       || starts_with(host, "[::1]:") || starts_with(host, "localhost:");
+	return (text_starts_with(host, "127.") && host[strspn(host, DIGITS ".")] == ':')
+	       || text_starts_with(host, "[::1]:") || text_starts_with(host, "localhost:");
 }
 
 bool address_is_wildcard(const char *address)
 {
 	const char *host = skip_scheme(address);
-	return starts_with(host, "*:") || starts_with(host, "0.0.0.0:")
-	       || starts_with(host, "[::]:");
+	return text_starts_with(host, "*:") || text_starts_with(host, "0.0.0.0:")
+	       || text_starts_with(host, "[::]:");
 }
 
 void address_derive_listen(const char *address, char out[ADDRESS_MAX + 1])

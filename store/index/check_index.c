@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "proto/base/array.h"
+#include "proto/base/hashtable.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
 #include "proto/wire/unpack.h"
-#include "store/db/progress.h"
 #include "store/db/row.h"
 #include "store/sorted/scan_all.h"
 #include "store/upgrade/old_index.h"
@@ -102,27 +102,13 @@ static int key_compare(const void *a, const void *b)
 static void set_fill(struct key_set *k, struct position at, struct span entry)
 {
 	struct fault ignored;
-	unsigned kept = 0;
 	k->count = 0;
 	k->at = at;
 	Trac__Event *e = event_open(entry, &ignored);
 	if (e)
 		event_keys(e, set_take, k);
 	unpack_free(e);
-	if (k->count > 1)   /* without keys the array may be NULL */
-		qsort(k->key, k->count, sizeof *k->key, key_compare);
-	for (unsigned i = 0; i < k->count; i++) {
-		if (kept == 0 || key_compare(k->key[i], k->key[kept - 1]) != 0)
-			memmove(k->key[kept++], k->key[i], INDEX_KEY_SIZE);
-	}
-	k->count = kept;
-}
-
-static uint64_t mix(uint64_t z)
-{
-	z = (z ^ z >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
-	z = (z ^ z >> 27) * UINT64_C(0x94d049bb133111eb);
-	return z ^ z >> 31;
+	k->count = array_sort_unique(k->key, k->count, sizeof *k->key, key_compare);
 }
 
 static void sum_add(struct key_sum *s, const uint8_t key[INDEX_KEY_SIZE])
@@ -130,7 +116,7 @@ static void sum_add(struct key_sum *s, const uint8_t key[INDEX_KEY_SIZE])
 	uint64_t part[2];                      /* no matter in which order of bytes */
 	memcpy(part, key, sizeof part);
 	s->count++;
-	s->hashes += mix(mix(mix(part[0]) ^ part[1]) ^ key[sizeof part]);
+	s->hashes += hash_number(hash_number(hash_number(part[0]) ^ part[1]) ^ key[sizeof part]);
 }
 
 static bool sum_equal(const struct key_sum *x, const struct key_sum *y)

@@ -14,16 +14,8 @@ int fact_get_number(struct private_db *db, const char *name, int64_t *out, struc
 
 int fact_get_text(struct private_db *db, const char *name, struct buffer *out, struct fault *f)
 {
-	struct sql_rows r;
-	sql_select(&r, db, select_value, SQL_ARGS(sql_text(name)));
-	const bool found = sql_next(&r);
-	if (found) {
-		const struct span value = sql_column_blob(&r, 0);
-		write_bytes(out, value.data, value.size);
-	}
-	if (sql_finish(&r, f) < 0)
-		return -1;
-	return buffer_check(out, FAULT_WORDS("the text"), f) < 0 ? -1 : found;
+	return sql_bytes(db, select_value, SQL_ARGS(sql_text(name)), out, FAULT_WORDS("the text"),
+			 f);
 }
 
 int fact_get_string(struct private_db *db, const char *name, char *out, size_t size,

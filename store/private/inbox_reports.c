@@ -97,17 +97,8 @@ int inbox_reports_list(struct private_db *db, struct inbox_reports *out, struct 
 
 int inbox_reports_read(struct private_db *db, int64_t number, struct buffer *out, struct fault *f)
 {
-	struct sql_rows r;
-	sql_select(&r, db, "SELECT body FROM inbox_reports WHERE number = ? AND state < 2",
-		   SQL_ARGS(sql_int(number)));
-	const bool found = sql_next(&r);
-	if (found) {
-		const struct span body = sql_column_blob(&r, 0);
-		write_bytes(out, body.data, body.size);
-	}
-	if (sql_finish(&r, f) < 0)
-		return -1;
-	return buffer_check(out, FAULT_WORDS("the file"), f) < 0 ? -1 : found;
+	return sql_bytes(db, "SELECT body FROM inbox_reports WHERE number = ? AND state < 2",
+			 SQL_ARGS(sql_int(number)), out, FAULT_WORDS("the file"), f);
 }
 
 int inbox_reports_clear_urgent(struct private_db *db, int64_t number, struct fault *f)

@@ -118,17 +118,8 @@ int recipient_list_by_id(struct private_db *db, const uint8_t id[EVENT_ID_SIZE],
 int recipient_get_sealed(struct private_db *db, const uint8_t id[EVENT_ID_SIZE], struct buffer *out,
 			 struct fault *f)
 {
-	struct sql_rows r;
-	sql_select(&r, db, "SELECT sealed FROM recipients WHERE event = ?",
-		   SQL_ARGS(sql_blob(id, EVENT_ID_SIZE)));
-	const bool found = sql_next(&r);
-	if (found) {
-		const struct span sealed = sql_column_blob(&r, 0);
-		write_bytes(out, sealed.data, sealed.size);
-	}
-	if (sql_finish(&r, f) < 0)
-		return -1;
-	return buffer_check(out, FAULT_WORDS("the event"), f) < 0 ? -1 : found;
+	return sql_bytes(db, "SELECT sealed FROM recipients WHERE event = ?",
+			 SQL_ARGS(sql_blob(id, EVENT_ID_SIZE)), out, FAULT_WORDS("the event"), f);
 }
 
 /* A row without its keys could not be found or erased. A savepoint would prevent that too, but it

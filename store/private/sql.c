@@ -152,6 +152,21 @@ int sql_number(struct private_db *db, const char *sql, const struct sql_value *a
 	return sql_finish(&r, f) < 0 ? -1 : found;
 }
 
+int sql_bytes(struct private_db *db, const char *sql, const struct sql_value *args,
+	      struct buffer *out, const char *what, struct fault *f)
+{
+	struct sql_rows r;
+	sql_select(&r, db, sql, args);
+	const bool found = sql_next(&r);
+	if (found) {
+		const struct span value = sql_column_blob(&r, 0);
+		write_bytes(out, value.data, value.size);
+	}
+	if (sql_finish(&r, f) < 0)
+		return -1;
+	return buffer_check(out, what, f) < 0 ? -1 : found;
+}
+
 int64_t sql_last_id(const struct private_db *db)
 {
 	return sqlite3_last_insert_rowid(db->sqlite);

@@ -55,6 +55,10 @@ void sql_note_removal(struct private_db *db);
 /* Reads the first column of the first row. Returns 1, 0 if there is no row (*out is 0), or -1. */
 int sql_number(struct private_db *db, const char *sql, const struct sql_value *args, int64_t *out,
 	       struct fault *f);
+/* Appends the first column of the first row to out. Returns 1, 0 if there is no row, or -1. `what`
+ * names the value for buffer_check(). */
+int sql_bytes(struct private_db *db, const char *sql, const struct sql_value *args,
+	      struct buffer *out, const char *what, struct fault *f);
 /* The rowid of the last row that was inserted. */
 int64_t sql_last_id(const struct private_db *db);
 

@@ -234,11 +234,6 @@ bool past_is_due(const struct past *p, struct txn *t, struct position at)
 	return !(p->done[bit / 8] >> bit % 8 & 1);
 }
 
-static bool stop_at_large(void *ctx, const struct ident *id, struct position at)
-{
-	return device_is_large(ctx, id, at);
-}
-
 /* The indicators of a snapshot are lower bounds if a device is too large to count. */
 static void note_large(const struct lookup_result *c, struct txn *t, struct txn *to,
 		       const struct figures_rules *rules)

@@ -82,7 +82,6 @@ struct work {
 	struct position entry;         /* the entry that counts for one horizon only */
 	int (*visit)(void *ctx, struct txn *t, const struct past_change *change);
 	void *ctx;
-	struct fault *fault;
 };
 
 static void event_add(struct work *w, struct position at)
@@ -191,7 +190,7 @@ int64_t past_diff(struct past_pair *p, unsigned max,
 		  struct fault *f)
 {
 	struct work w = { .pair = p, .txn = txn_begin(p->a->store, false, f),
-			  .visit = visit, .ctx = ctx, .fault = f };
+			  .visit = visit, .ctx = ctx };
 	int rc = w.txn ? 0 : -1;
 	if (w.txn && !p->begun)
 		past_diff_begin(p, w.txn);

@@ -7,7 +7,6 @@
 #include <sys/param.h>
 #include <unistd.h>
 
-#include "proto/event/event.h"
 #include "proto/members/standalone.h"
 #include "store/db/row.h"
 #include "store/log/branch.h"

@@ -102,14 +102,7 @@ static int key_compare(const void *a, const void *b)
 
 void watches_sort(struct watches *w)
 {
-	unsigned kept = 0;
-	if (w->count > 1)
-		qsort(w->key, w->count, sizeof *w->key, key_compare);
-	for (unsigned i = 0; i < w->count; i++) {
-		if (kept == 0 || key_compare(w->key[i], w->key[kept - 1]) != 0)
-			memmove(w->key[kept++], w->key[i], WATCH_KEY_SIZE);
-	}
-	w->count = kept;
+	w->count = array_sort_unique(w->key, w->count, sizeof *w->key, key_compare);
 }
 
 bool watches_read(struct watches *w, struct span row)

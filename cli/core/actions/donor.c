@@ -5,12 +5,6 @@
 #include "cli/core/actions/internal.h"
 #include "cli/core/output/lang.h"
 
-static const char *answer_of(const struct fields *answers, const char *field)
-{
-	const char *value = fields_value(answers, field);
-	return value ? value : "";
-}
-
 /* Of two donors with as many devices, it is that of the last device, which was scanned first. */
 static const struct form_known *find_most_announced(const struct selection *a)
 {
@@ -54,13 +48,14 @@ static int adopt_announcer(const struct selection *a, struct donor *d, struct fa
 int action_find_donor(const struct selection *a, const struct fields *answers, struct donor *out,
 		      struct fault *f)
 {
-	const char *name = answer_of(answers, ANSWER_PERSON);
+	const char *name = fields_text(answers, ANSWER_PERSON);
 	const int type = word_value(&trac__donor_type__descriptor,
-				    answer_of(answers, "donor_type"));
+				    fields_text(answers, "donor_type"));
 	*out = (struct donor){ 0 };
 	if (who_is_private(answers))
 		snprintf(out->name, sizeof out->name, "%s", name);
-	else if (donor_find_both(a->context.home, name, answer_of(answers, "donor"), out, f) < 0) {
+	else if (donor_find_both(a->context.home, name, fields_text(answers, "donor"), out, f)
+		 < 0) {
 		f->code = f->code == FAULT_USAGE ? FAULT_INPUT : f->code;
 		return -1;
 	}
@@ -84,7 +79,7 @@ bool action_has_other_donor(const struct selection *a, unsigned device, const st
 
 static int propose(struct fields *answers, const char *field, const char *value, struct fault *f)
 {
-	if (!value || !*value || *answer_of(answers, field))
+	if (!value || !*value || *fields_text(answers, field))
 		return 0;
 	return fields_set(answers, field, value, f);
 }
@@ -142,7 +137,7 @@ int action_complete_donor(const struct selection *a, struct fields *answers, str
 int donor_enter(struct entered_donor *d, struct selection *a, const struct action_request *q,
 		struct batch *b, struct fault *f)
 {
-	const char *name = answer_of(q->answers, ANSWER_PERSON);
+	const char *name = fields_text(q->answers, ANSWER_PERSON);
 	const struct people_row *known;
 	if (!q->action->is_gift || !*name)
 		return 0;

@@ -5,16 +5,10 @@
 #include "cli/core/output/text.h"
 #include "proto/redaction/name.h"
 
-static const char *answer_of(const struct fields *answers, const char *name)
-{
-	const char *value = fields_value(answers, name);
-	return value ? value : "";
-}
-
 static int propose(struct fields *answers, const char *name, const char *value, struct fault *f)
 {
-	return value && *value && !*answer_of(answers, name) ? fields_set(answers, name, value, f)
-							     : 0;
+	return value && *value && !*fields_text(answers, name) ? fields_set(answers, name, value, f)
+							       : 0;
 }
 
 static const char *yes_or_no(const char *stored)
@@ -94,7 +88,8 @@ static int find_request(const struct selection *a, const struct form *s, struct 
 static bool names_other(const struct fields *answers, const struct action *k,
 			const struct request *r)
 {
-	const char *person = answer_of(answers, ANSWER_PERSON), *promised = r->text[REQUEST_PERSON];
+	const char *person = fields_text(answers, ANSWER_PERSON),
+		   *promised = r->text[REQUEST_PERSON];
 	return k->hands_over && *person && *promised && !name_is_similar(promised, person);
 }
 
@@ -114,13 +109,13 @@ int action_complete_request(const struct selection *a, unsigned device,
 		return -1;
 	if (action_propose_mode(a, s, k, out, f) < 0 || find_request(a, s, &r, f) < 0
 	    || (code && pick(a, code, &r, f) < 0)
-	    || request_check_text("commune", answer_of(out, ANSWER_HOUSEHOLD_COMMUNE), f) < 0)
+	    || request_check_text("commune", fields_text(out, ANSWER_HOUSEHOLD_COMMUNE), f) < 0)
 		return -1;
 	if (!*r.code)
 		return 0;
 	const bool is_entrusted = k->id != ACTION_PASSED_ON
 				  && word_value(&trac__recipient_type__descriptor,
-						answer_of(out, "recipient_type"))
+						fields_text(out, "recipient_type"))
 					     == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 	/* A statement that names somebody else meets no request, and the rules question it. */
 	if (!code && q->statement && !is_entrusted && names_other(out, k, &r))
@@ -133,8 +128,8 @@ int action_complete_request(const struct selection *a, unsigned device,
 	if (action_answer_request(&r, k, out, f) < 0)
 		return -1;
 	/* The partner receives the device, and the household does not have it yet. */
-	if (is_entrusted && !strcmp(answer_of(out, ANSWER_PERSON), r.text[REQUEST_PERSON]))
-		return fields_set(out, ANSWER_PERSON, answer_of(out, ANSWER_PRESCRIBER), f);
+	if (is_entrusted && !strcmp(fields_text(out, ANSWER_PERSON), r.text[REQUEST_PERSON]))
+		return fields_set(out, ANSWER_PERSON, fields_text(out, ANSWER_PRESCRIBER), f);
 	return 0;
 }
 
@@ -143,7 +138,7 @@ int household_give_fields(struct form *s, const struct fields *answers, struct f
 	static const char *const name[] = { ANSWER_REQUEST, ANSWER_PRESCRIBER, ANSWER_DISTRICT,
 					    ANSWER_CHARTER };
 	for (size_t i = 0; i < sizeof name / sizeof *name; i++) {
-		const char *value = answer_of(answers, name[i]);
+		const char *value = fields_text(answers, name[i]);
 		if (*value && fields_set(&s->given, i ? name[i] : "need", value, f) < 0)
 			return -1;
 	}
@@ -152,9 +147,9 @@ int household_give_fields(struct form *s, const struct fields *answers, struct f
 
 const char *household_commune(const struct action_plan *p, unsigned device)
 {
-	const char *stated = answer_of(&p->statement->private, ANSWER_HOUSEHOLD_COMMUNE);
+	const char *stated = fields_text(&p->statement->private, ANSWER_HOUSEHOLD_COMMUNE);
 	const struct fields *event = action_planned_event(p, device, PLANNED_MAIN);
-	if (strcmp(answer_of(event, "recipient_type"), "final_user") != 0)
+	if (strcmp(fields_text(event, "recipient_type"), "final_user") != 0)
 		return "";
-	return *stated ? stated : answer_of(&p->answers[device], ANSWER_HOUSEHOLD_COMMUNE);
+	return *stated ? stated : fields_text(&p->answers[device], ANSWER_HOUSEHOLD_COMMUNE);
 }

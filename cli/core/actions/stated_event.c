@@ -29,11 +29,6 @@ static int add_all_absent(struct fields *event, const struct fields *from, struc
 	return 0;
 }
 
-static bool starts_with(const char *text, const char *prefix)
-{
-	return !strncmp(text, prefix, strlen(prefix));
-}
-
 /* --- facts of the history --- */
 
 /* form_known_answer() also proposes a date and a repair, which are only guesses. */
@@ -43,9 +38,9 @@ static int add_facts(struct form *form, struct fault *f)
 			       || fields_value(&form->event, "donor_type");
 	struct form_step step;
 	for (unsigned i = 0; form_step_of(form->kind->name, i, &step); i++) {
-		const bool is_donor = starts_with(step.field, "donor");
+		const bool is_donor = text_starts_with(step.field, "donor");
 		if (!strcmp(step.field, "date") || !strcmp(step.field, "operation")
-		    || (is_donor && has_donor) || starts_with(step.field, "medium."))
+		    || (is_donor && has_donor) || text_starts_with(step.field, "medium."))
 			continue;
 		if (add_absent(&form->event, step.field, form_known_answer(form, &step), f) < 0)
 			return -1;
@@ -138,9 +133,9 @@ static int add_recorded_facts(struct form *form, const Trac__Event *recorded, st
 	for (unsigned i = body.count; i-- > 0;) {
 		bool is_fact = names_fitted
 			       && (!strcmp(body.at[i].name, "part")
-				   || starts_with(body.at[i].name, "installed."));
+				   || text_starts_with(body.at[i].name, "installed."));
 		for (size_t n = 0; n < sizeof facts / sizeof *facts; n++)
-			is_fact |= starts_with(body.at[i].name, facts[n]);
+			is_fact |= text_starts_with(body.at[i].name, facts[n]);
 		if (!is_fact || (!has_size && strstr(body.at[i].name, "capacity")))
 			fields_drop_at(&body, i);
 	}

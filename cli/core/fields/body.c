@@ -15,12 +15,6 @@
 #define SHOWN_MAX 4
 #define HEX_SHOWN 4
 
-static bool ends_in(const char *name, const char *end)
-{
-	size_t size = strlen(name), tail = strlen(end);
-	return size >= tail && !strcmp(name + size - tail, end);
-}
-
 const char *field_unit(const char *name)
 {
 	static const struct { const char *end, *unit; } unit[] = {
@@ -29,7 +23,7 @@ const char *field_unit(const char *name)
 		{ "_hours", N_("h") }, { "_months", N_("months") },
 	};
 	for (unsigned i = 0; i < sizeof unit / sizeof *unit; i++) {
-		if (ends_in(name, unit[i].end))
+		if (text_ends_with(name, unit[i].end))
 			return _(unit[i].unit);
 	}
 	return NULL;
@@ -39,9 +33,9 @@ void number_words(const char *name, uint64_t n, bool french, struct buffer *out)
 {
 	char text[NUMBER_TEXT];
 	const char *unit = field_unit(name);
-	if (ends_in(name, "_cents"))
+	if (text_ends_with(name, "_cents"))
 		euros_text(n, french, text);
-	else if (ends_in(name, "_bytes"))
+	else if (text_ends_with(name, "_bytes"))
 		size_text(n, french, text);
 	else if (!strcmp(name, "year"))
 		snprintf(text, sizeof text, "%llu", (unsigned long long)n);

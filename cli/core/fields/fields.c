@@ -220,6 +220,12 @@ const char *fields_value(const struct fields *l, const char *name)
 	return NULL;
 }
 
+const char *fields_text(const struct fields *l, const char *name)
+{
+	const char *value = fields_value(l, name);
+	return value ? value : "";
+}
+
 int fields_say(struct fields *l, struct fault *f, ...)
 {
 	const char *name, *value;

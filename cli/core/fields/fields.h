@@ -57,6 +57,8 @@ int fields_check_serial(const char *name, const char *value, struct fault *f);
 int fields_check_new_serial(const char *name, const char *value, struct fault *f);
 /* The first value with that name; NULL: none. */
 const char *fields_value(const struct fields *l, const char *name);
+/* The same, but "" if there is none. */
+const char *fields_text(const struct fields *l, const char *name);
 /* Adds fields: name, value, name, value, ..., NULL; those without a value are left out. */
 int fields_say(struct fields *l, struct fault *f, ...) __attribute__((sentinel));
 /* What names a device in these fields; NULL: nothing does. */

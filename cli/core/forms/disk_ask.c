@@ -9,7 +9,6 @@
 #include "cli/core/output/text.h"
 #include "proto/base/hashtable.h"
 #include "proto/event/check.h"
-#include "proto/event/fact.h"
 #include "proto/event/reflect.h"
 #include "proto/input/value.h"
 

@@ -112,8 +112,6 @@ void form_known_read(struct form_known *k, const struct lives *all, const struct
 		k->is_tagged |= l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
 	form_read_disks(k, l);
 	const struct life_line *shipment = life_limbo(l, &refused);
-	const char *addressee = shipment ? shipment->input->event->transfer_sent->recipient : NULL;
-	snprintf(k->place.addressee, sizeof k->place.addressee, "%s", addressee ? addressee : "");
 	if (shipment && shipment->input->event->id.len == EVENT_ID_SIZE)
 		hex_write(k->place.shipment, shipment->input->event->id.data, EVENT_ID_SIZE);
 }

@@ -42,7 +42,6 @@ struct form_place {
 	unsigned last_tag;                     /* the kind of its last event */
 	char last_holder[MEMBER_NAME_MAX + 1]; /* also after the device has left */
 	char disk_holder[MEMBER_NAME_MAX + 1]; /* the member that holds the loose disk */
-	char addressee[MEMBER_NAME_MAX + 1];   /* of a device in transfer */
 	char shipment[2 * EVENT_ID_SIZE + 1];  /* the id of that transfer */
 	bool is_reserved;
 	char donor[TEXT_MAX + 1]; /* the donor that announced the device, until it arrives */

@@ -38,6 +38,12 @@ bool home_path(const char *home, const char *name, char out[PATH_MAX])
 	return snprintf(out, PATH_MAX, "%s/%s", home, name) < PATH_MAX;
 }
 
+bool home_has(const char *home, const char *name)
+{
+	char path[PATH_MAX];
+	return home_path(home, name, path) && access(path, F_OK) == 0;
+}
+
 enum home_state home_state(const char *home)
 {
 	char path[PATH_MAX];
@@ -188,6 +194,12 @@ int home_refuse(const char *home, enum home_state s, struct fault *f)
 	return fault_set(f, FAULT_UNAVAILABLE, "%.200s: tracd is not running. Start it with: "
 					       "%.220s", home,
 			 home_start_command(home, command));
+}
+
+int home_check(const char *home, struct fault *f)
+{
+	const enum home_state state = home_state(home);
+	return state == HOME_GOOD ? 0 : home_refuse(home, state, f);
 }
 
 /* --- the authority's key. Its name gives the network --- */

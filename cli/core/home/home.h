@@ -17,6 +17,8 @@
 
 /* Writes HOME/NAME to out; false if it is too long. */
 bool home_path(const char *home, const char *name, char out[PATH_MAX]);
+/* Returns true if HOME/NAME exists. */
+bool home_has(const char *home, const char *name);
 
 enum home_state {
 	HOME_GOOD,         /* the settings can be read */
@@ -30,6 +32,8 @@ enum home_state home_state(const char *home);
 enum home_state home_state_behind(const char *home, enum home_state state);
 /* Sets a fault that says what to do about the state of the home; HOME_GOOD: tracd does not run. */
 int home_refuse(const char *home, enum home_state s, struct fault *f);
+/* Fails with that fault unless the state is HOME_GOOD. */
+int home_check(const char *home, struct fault *f);
 
 /* Refuses an empty home of the service in which a node has signed before. */
 int home_check_gone(const char *home, struct fault *f);

@@ -13,8 +13,7 @@
 
 static bool has_store(const char *home)
 {
-	char path[PATH_MAX];
-	return home_path(home, "store/data.mdb", path) && access(path, F_OK) == 0;
+	return home_has(home, "store/data.mdb");
 }
 
 /* Also returns true if the store cannot be read. */

@@ -34,13 +34,6 @@ static int64_t civil_ms(const struct life_line *line)
 	return line->input->event->time_ms + event_zone(line->input->event) * INT64_C(60000);
 }
 
-static unsigned year_of(const struct life_line *line)
-{
-	unsigned year, month;
-	line_month(line, &year, &month);
-	return year;
-}
-
 static const char *entry_name(const struct life_line *line, char out[REFERENCE_MAX])
 {
 	member_reference(line->input->author, line->input->epoch, line->input->index, out);
@@ -56,7 +49,7 @@ static void add_row(struct collection *c, struct donor_row *row, const struct li
 	if (c->source == SOURCE_ACTIONS) {
 		if (!json_object_get(c->arrivals, entry))
 			return;
-		row->is_in_year = year_of(first) == d->year;
+		row->is_in_year = line_year(first) == d->year;
 	}
 	memcpy(row->entry, entry, sizeof entry);
 	row->day_ms = civil_ms(first);

@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "cli/core/provenance/internal.h"
-#include "proto/device/device.h"
 #include "proto/verdict/verdict.h"
 
 /* The numbers in one request. A smaller request is made if the answer is cut. */

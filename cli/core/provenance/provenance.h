@@ -205,8 +205,7 @@ int life_ident(const struct life *l);
 void life_name(const struct life *l, bool french, struct buffer *out);
 /* Adds the fields that identify the device in a new event. */
 int life_fields(const struct life *l, struct fields *out, struct fault *f);
-/* These return true if the device has an identifier, which is normalised or as it was typed. */
-bool life_bears(const struct life *l, const char *value);
+/* Like life_bears(), for an identifier as it was typed. */
 bool life_is_meant(const struct life *l, const char *typed);
 /* Returns true if the device has identifiers of that kind, but not this one. */
 bool life_has_other(const struct life *l, Trac__IdentifierKind kind, const char *value);

@@ -285,15 +285,6 @@ void life_name(const struct life *l, bool french, struct buffer *out)
 			 i->scope, out);
 }
 
-bool life_bears(const struct life *l, const char *value)
-{
-	for (unsigned i = 0; i < l->ident_count; i++) {
-		if (!ident_is_of_part(l->ident[i].kind) && !strcmp(l->ident[i].value, value))
-			return true;
-	}
-	return false;
-}
-
 bool life_is_meant(const struct life *l, const char *typed)
 {
 	char value[TEXT_MAX + 1];

@@ -74,12 +74,7 @@ static int announce(struct context *c, const struct api_address *a, const struct
 static int read_settings(const struct context *c, const struct arguments *a, struct settings *s,
 			 struct api_address *address, struct fault *f)
 {
-	const enum home_state state = home_state(c->home);
-	if (state != HOME_GOOD) {
-		home_refuse(c->home, state, f);
-		return -1;
-	}
-	if (settings_read(s, c->home, f) < 0)
+	if (home_check(c->home, f) < 0 || settings_read(s, c->home, f) < 0)
 		return -1;
 	if (s->role == TRAC__ROLE__AUTHORITY && !*s->standalone) {
 		fault_set(

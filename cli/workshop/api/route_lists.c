@@ -111,12 +111,6 @@ static int respond_page(struct api_call *call, struct page *p, json_t *document,
 	return api_respond_json(call, 200, json_incref(document), f);
 }
 
-static const char *text_of(const json_t *row, const char *key)
-{
-	const char *text = json_string_value(json_object_get(row, key));
-	return text ? text : "";
-}
-
 static bool may_read_names(const struct api_call *call)
 {
 	return call->token.scopes & TOKEN_NAMES;
@@ -249,7 +243,7 @@ static bool is_alarm_name(const char *name)
 static bool passes_filter(const struct api_call *call, const json_t *row, const char *key)
 {
 	const char *wanted = api_text(call, key);
-	return !wanted || !strcmp(wanted, text_of(row, key));
+	return !wanted || !strcmp(wanted, text_in(row, key));
 }
 
 /* Offers the alarms that pass the filters. Their times are whole seconds, so those of the second of
@@ -261,10 +255,10 @@ static void offer_alarms(struct page *p, const struct api_call *call, const json
 	unsigned number = 0;
 	for (size_t i = 0; i < json_array_size(all); i++) {
 		const json_t *row = json_array_get(all, i);
-		const char *reference = text_of(row, "reference"), *medium = text_of(row, "medium");
+		const char *reference = text_in(row, "reference"), *medium = text_in(row, "medium");
 		char identity[4 * TEXT_MAX];
 		struct civil time;
-		const int64_t time_ms = civil_parse(text_of(row, "time"), 0, &time) == 0
+		const int64_t time_ms = civil_parse(text_in(row, "time"), 0, &time) == 0
 						? civil_to_ms(&time)
 						: 0;
 		/* One event can raise alarms for several disks, which may have no serial. */
@@ -361,7 +355,7 @@ static void omit_households(const struct indicator_table *t, json_t *document)
 {
 	json_t *rows = json_object_get(document, "figures");
 	for (size_t i = json_array_size(rows); i-- > 0;) {
-		if (is_private(t, text_of(json_array_get(rows, i), "id")))
+		if (is_private(t, text_in(json_array_get(rows, i), "id")))
 			json_array_remove(rows, i);
 	}
 }

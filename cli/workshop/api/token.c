@@ -15,11 +15,7 @@
 
 static struct private_db *open_tokens(const char *home, enum private_mode mode, struct fault *f)
 {
-	const enum home_state state = home_state(home);
-	if (state == HOME_GOOD)
-		return private_open(home, mode, f);
-	home_refuse(home, state, f);
-	return NULL;
+	return home_check(home, f) < 0 ? NULL : private_open(home, mode, f);
 }
 
 int token_create(const char *home, const char *name, unsigned scopes,

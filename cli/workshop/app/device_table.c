@@ -16,6 +16,7 @@
 #include "cli/workshop/app/look.h"
 #include "cli/workshop/trays/trays.h"
 #include "cli/workshop/web/listing.h"
+#include "cli/workshop/web/ui.h"
 #include "proto/device/device.h"
 #include "proto/facts/facts.h"
 #include "store/private/placements.h"
@@ -506,7 +507,7 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 		write_heading(v, t, "num", NULL, _("Price"));
 	html(v, "</tr></thead>\n<tbody>\n");
 	const int rc = write_rows(v, t, write_html_row, f);
-	list_table_end(v);
+	ui_table_end(v);
 	return rc;
 }
 

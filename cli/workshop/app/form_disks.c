@@ -51,8 +51,7 @@ static const char *name_of(const struct act_form *f, const struct form *form, co
 
 static const char *answer_of(const struct act_form *f, const char *name)
 {
-	const char *answer = fields_value(f->answers, name);
-	return answer ? answer : "";
+	return fields_text(f->answers, name);
 }
 
 static void write_radio(struct visit *v, const char *name, const char *value, const char *label,

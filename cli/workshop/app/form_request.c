@@ -12,12 +12,6 @@
 #define REQUESTS_OFFERED 500
 #define PRESCRIBERS_OFFERED 200
 
-static const char *answer(const struct fields *answers, const char *name)
-{
-	const char *value = fields_value(answers, name);
-	return value ? value : "";
-}
-
 /* form.js copies the answers of the option into the form. */
 static void write_option(struct visit *v, const struct act_form *f, const struct request *r)
 {
@@ -27,7 +21,7 @@ static void write_option(struct visit *v, const struct act_form *f, const struct
 	struct fault ignored; /* the server fills in what the form lacks */
 	action_answer_request(r, f->kind, &answers, &ignored);
 	html(v, "<option value=\"%s\"%s data-answers=\"", r->code,
-	     strcmp(r->code, answer(f->answers, ANSWER_REQUEST)) ? "" : " selected");
+	     strcmp(r->code, fields_text(f->answers, ANSWER_REQUEST)) ? "" : " selected");
 	for (unsigned i = 0; i < answers.count; i++)
 		html(v, "%s%s=%s", i ? "&amp;" : "", answers.at[i].name,
 		     coded(answers.at[i].value));
@@ -40,7 +34,7 @@ static void write_option(struct visit *v, const struct act_form *f, const struct
 /* The device's own request comes first, then those for its type. 3: it is not offered. */
 static int rank_of(const struct act_form *f, const struct request *r)
 {
-	if (!strcmp(r->code, answer(f->answers, ANSWER_REQUEST)))
+	if (!strcmp(r->code, fields_text(f->answers, ANSWER_REQUEST)))
 		return 0;
 	if (r->last.state != REQUEST_WAITING)
 		return 3;
@@ -99,7 +93,7 @@ void form_write_prescriber(struct visit *v, const struct fields *answers, const 
 	     "<div class=\"question\"><label><span>%s</span><input name=\"" ANSWER ANSWER_PRESCRIBER
 	     "\" list=\"prescribers\" autocomplete=\"off\" maxlength=\"100\" value=\"%s\"></label>"
 	     "</div>\n<datalist id=\"prescribers\">\n",
-	     label, foreign(answer(answers, ANSWER_PRESCRIBER)));
+	     label, foreign(fields_text(answers, ANSWER_PRESCRIBER)));
 	struct private_db *db = private_open(v->web->c->home, PRIVATE_READ, &ignored);
 	if (db)
 		requests_each_prescriber(db, PRESCRIBERS_OFFERED, write_prescriber_option, v,
@@ -111,7 +105,7 @@ void form_write_prescriber(struct visit *v, const struct fields *answers, const 
 static void write_flag(struct visit *v, const struct fields *answers, const char *name,
 		       const char *label)
 {
-	const char *value = answer(answers, name);
+	const char *value = fields_text(answers, name);
 	html(v,
 	     "<div class=\"question\"><label><span>%s</span><select name=\"" ANSWER "%s\">"
 	     "<option value=\"\">%s</option><option value=\"yes\"%s>%s</option>"
@@ -126,7 +120,7 @@ void form_write_household(struct visit *v, const struct fields *answers, const c
 	     "<div class=\"question\"><label><span>%s</span><input name=\"" ANSWER
 	     "%s\" autocomplete=\"off\" maxlength=\"100\" value=\"%s\"></label></div>\n"
 	     "<div class=\"even\">\n",
-	     _("Household's commune"), commune_name, foreign(answer(answers, commune_name)));
+	     _("Household's commune"), commune_name, foreign(fields_text(answers, commune_name)));
 	write_flag(v, answers, ANSWER_DISTRICT, _("Priority district"));
 	write_flag(v, answers, ANSWER_CHARTER, _("Charter signed"));
 	html(v, "</div>\n");

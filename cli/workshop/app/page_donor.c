@@ -8,6 +8,7 @@
 #include "cli/workshop/app/devices.h"
 #include "cli/workshop/app/donor_page.h"
 #include "cli/workshop/report/report.h"
+#include "cli/workshop/web/ui.h"
 #include "store/private/certificates.h"
 
 #define LOTS_SHOWN 100
@@ -341,7 +342,7 @@ static void write_lots(struct visit *v, const struct donations *d)
 		write_lot(v, &d->at[i], arrival, &s);
 		lots++;
 	}
-	list_table_end(v);
+	ui_table_end(v);
 	ui_card_end(v);
 	free(is_done);
 }
@@ -395,7 +396,7 @@ static void show_locks(struct visit *v, const struct donations *d)
 			     device_link(one->device, ""), *one->model ? foreign(one->model) : "–",
 			     lock_names(v, one));
 	}
-	list_table_end(v);
+	ui_table_end(v);
 	html(v, "</div>\n");
 	frame_end(v);
 }

@@ -7,6 +7,7 @@
 #include "cli/core/parties/parties.h"
 #include "cli/workshop/app/donor_page.h"
 #include "cli/workshop/app/form.h"
+#include "cli/workshop/web/ui.h"
 #include "proto/event/check.h"
 
 #define PAGES_MAX 200
@@ -60,7 +61,7 @@ static void write_roster(struct visit *v, const struct donor_roster *r, unsigned
 	     _("Donor"), _("Type"), _("SIRET or RNA"), _("Last donation"));
 	for (unsigned i = skipped; i < r->count && i < skipped + LIST_PAGE; i++)
 		write_entry(v, &r->at[i]);
-	list_table_end(v);
+	ui_table_end(v);
 	html(v, "<nav class=\"picked\" aria-label=\"%s\"><p><small>%s</small></p>", _("Pages"),
 	     _("To find a donor, type its name or SIRET at the top."));
 	snprintf(page, sizeof page, "%u", skipped / LIST_PAGE + 2);

@@ -11,11 +11,6 @@
 
 #define GUIDE_BYTES_MAX (256 * 1024)
 
-static bool begins_with(const char *text, const char *prefix)
-{
-	return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 /* Writes `size` bytes of a block, with their bold text, code and links. */
 static void write_inline(struct visit *v, const char *text, size_t size)
 {
@@ -31,7 +26,7 @@ static void write_inline(struct visit *v, const char *text, size_t size)
 		if (!*at)
 			return;
 		unsigned i = 0;
-		while (!begins_with(at, style[i].open))
+		while (!text_starts_with(at, style[i].open))
 			i++;
 		const char *inner = at + strlen(style[i].open),
 			   *end = strstr(inner, style[i].close);
@@ -59,7 +54,7 @@ static void write_list(struct visit *v, const char *tag, const char *block)
 	html(v, "<%s>\n", tag);
 	while (*block) {
 		const char *text = block + strcspn(block, " "), *end = text + strcspn(text, "\n");
-		while (begins_with(end, "\n "))
+		while (text_starts_with(end, "\n "))
 			end += 1 + strcspn(end + 1, "\n");
 		write_element(v, "li", text, (size_t)(end - text));
 		block = *end ? end + 1 : end;
@@ -85,13 +80,13 @@ static void write_table(struct visit *v, char *block)
 static void write_block(struct visit *v, char *block)
 {
 	const size_t level = strspn(block, "#");
-	if (level == 1 || begins_with(block, "![") || begins_with(block, "<img"))
+	if (level == 1 || text_starts_with(block, "![") || text_starts_with(block, "<img"))
 		return;
 	if (level)
 		write_element(v, level == 2 ? "h2" : "h3", block + level, strlen(block + level));
-	else if (begins_with(block, "- "))
+	else if (text_starts_with(block, "- "))
 		write_list(v, "ul", block);
-	else if (begins_with(block, "1. "))
+	else if (text_starts_with(block, "1. "))
 		write_list(v, "ol", block);
 	else if (*block == '|')
 		write_table(v, block);

@@ -4,7 +4,6 @@
 
 #include "cli/core/output/lang.h"
 #include "cli/workshop/certificate/proof.h"
-#include "proto/device/device.h"
 #include "proto/event/law.h"
 #include "proto/indicators/indicators.h"
 

@@ -7,7 +7,6 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/review/review.h"
 #include "cli/workshop/certificate/proof_work.h"
-#include "proto/device/device.h"
 
 /* Whether the date, if the row has one that is well formed, is in another year. */
 static bool is_other_year(const char *date, unsigned year)

@@ -14,7 +14,6 @@
 #include "cli/workshop/certificate/proof_work.h"
 #include "cli/workshop/documents/book.h"
 #include "proto/base/hashtable.h"
-#include "proto/event/keys.h"
 #include "proto/note/note.h"
 #include "store/files/huge_pages.h"
 #include "store/private/certificates.h"

@@ -12,15 +12,6 @@
 #include "cli/terminal/rows.h"
 #include "cli/terminal/wrap.h"
 
-static int check_home(const struct context *c, struct fault *f)
-{
-	const enum home_state state = home_state(c->home);
-	if (state == HOME_GOOD)
-		return 0;
-	home_refuse(c->home, state, f);
-	return -1;
-}
-
 /* --- listing --- */
 
 static void add_bench_rows(struct rows *r, const struct inbox *in)
@@ -109,7 +100,7 @@ static int run_list(struct context *c, const struct arguments *a, struct fault *
 {
 	struct inbox in;
 	(void)a;
-	if (check_home(c, f) < 0)
+	if (home_check(c->home, f) < 0)
 		return -1;
 	const int rc = inbox_load(&in, c->home, f) < 0 ? -1 : print_reports(c, &in, f);
 	inbox_clear(&in);
@@ -166,7 +157,7 @@ static int run_record(struct context *c, const struct arguments *a, struct fault
 	struct inbox_result r;
 	struct import_range recorded = { 0 };
 	const struct import_caller caller = { c->home, c->french, c->json, &recorded };
-	if (check_home(c, f) < 0 || parse_selection(a, &which, f) < 0)
+	if (home_check(c->home, f) < 0 || parse_selection(a, &which, f) < 0)
 		return -1;
 	if (inbox_record(&caller, &which, given(a, "own-disks"), &r, f) < 0)
 		return -1;
@@ -221,7 +212,7 @@ static int run_discard(struct context *c, const struct arguments *a, struct faul
 {
 	struct inbox_selection which;
 	struct inbox_result r;
-	if (check_home(c, f) < 0 || parse_selection(a, &which, f) < 0)
+	if (home_check(c->home, f) < 0 || parse_selection(a, &which, f) < 0)
 		return -1;
 	if (!which.first && (!which.bench || !*which.bench))
 		return fault_set(
@@ -272,7 +263,7 @@ const struct verb verb_inbox_discard = {
 
 static int run_watch(struct context *c, const struct arguments *a, struct fault *f)
 {
-	return check_home(c, f) < 0
+	return home_check(c->home, f) < 0
 		       ? -1
 		       : inbox_watch(&(struct import_caller){ c->home, c->french, c->json, NULL },
 				     a->operand[0], given(a, "once"), !c->quiet, f);

@@ -19,22 +19,16 @@ static bool is_digits(const char *text)
 	return *text && !text[strspn(text, "0123456789")];
 }
 
-static bool ends_with(const char *field, const char *end)
-{
-	const size_t size = strlen(field), tail = strlen(end);
-	return size >= tail && !strcmp(field + size - tail, end);
-}
-
 enum holds cell_holds(const char *field)
 {
 	const int kind = word_value(&trac__identifier_kind__descriptor, field);
-	if (kind == TRAC__IDENTIFIER_KIND__SERIAL || ends_with(field, "serial"))
+	if (kind == TRAC__IDENTIFIER_KIND__SERIAL || text_ends_with(field, "serial"))
 		return HOLDS_SERIAL;
 	if (kind > 0)
 		return HOLDS_IDENTIFIER;
-	if (ends_with(field, "_cents"))
+	if (text_ends_with(field, "_cents"))
 		return HOLDS_CENTS;
-	if (!strcmp(field, "date") || (ends_with(field, "_on") && strcmp(field, "expires_on")))
+	if (!strcmp(field, "date") || (text_ends_with(field, "_on") && strcmp(field, "expires_on")))
 		return HOLDS_DATE;
 	for (unsigned i = 0; i < data_cells.count; i++) {
 		if (!strcmp(data_row(&data_cells, i).cell[0], field) && strcmp(field, "maker"))

@@ -2,7 +2,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
 #include "proto/base/array.h"
 #include "proto/ident/ident.h"

@@ -134,7 +134,7 @@ static void on_end(void *ctx, const XML_Char *name)
 	struct parse *p = ctx;
 	p->silent = 0;
 	p->depth--;
-	if (!p->refused)
+	if (!p->refused && p->reader->end)
 		package_take(p, p->reader->end(p->reader->ctx, local(name), p->f));
 }
 

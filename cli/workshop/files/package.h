@@ -27,7 +27,7 @@ struct package;
 /* What to do with an XML file. Names and attributes come without their prefix. -1 ends it. */
 struct part_reader {
 	int (*start)(void *ctx, const char *name, const char **attribute, struct fault *f);
-	int (*end)(void *ctx, const char *name, struct fault *f);
+	int (*end)(void *ctx, const char *name, struct fault *f);                /* may be NULL */
 	int (*text)(void *ctx, const char *text, size_t size, struct fault *f);   /* may be NULL */
 	void *ctx;
 };

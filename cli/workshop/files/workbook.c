@@ -11,19 +11,11 @@ static int manifest_start(void *ctx, const char *name, const char **attribute, s
 	return 0;
 }
 
-static int manifest_end(void *ctx, const char *name, struct fault *f)
-{
-	(void)ctx;
-	(void)name;
-	(void)f;
-	return 0;
-}
-
 /* The manifest of an .ods file is readable even if its other parts are encrypted. */
 static bool has_password(struct package *p)
 {
 	bool is_encrypted = false;
-	const struct part_reader r = { manifest_start, manifest_end, NULL, &is_encrypted };
+	const struct part_reader r = { manifest_start, NULL, NULL, &is_encrypted };
 	struct fault ignored;
 	package_read(p, "META-INF/manifest.xml", &r, &ignored);
 	return is_encrypted;

@@ -62,14 +62,6 @@ static int relation_start(void *ctx, const char *name, const char **attribute, s
 	return 0;
 }
 
-static int no_end(void *ctx, const char *name, struct fault *f)
-{
-	(void)ctx;
-	(void)name;
-	(void)f;
-	return 0;
-}
-
 /* A part that the workbook refers to by the type of a relationship. */
 struct related {
 	const char *type;               /* the last segment of the type's URI */
@@ -92,7 +84,7 @@ static int related_start(void *ctx, const char *name, const char **attribute, st
 static void layout_find(struct package *p, struct layout *out)
 {
 	struct related r = { "officeDocument", "", "xl/workbook.xml" };
-	const struct part_reader relations = { related_start, no_end, NULL, &r };
+	const struct part_reader relations = { related_start, NULL, NULL, &r };
 	struct fault ignored;           /* without relationships, the part has its usual name */
 	if (!package_has(p, r.part))
 		package_read(p, "_rels/.rels", &relations, &ignored);
@@ -114,8 +106,8 @@ bool xlsx_is_workbook(struct package *p)
 int xlsx_sheets(struct package *p, struct source *s, struct fault *f)
 {
 	struct sheet_search search = { .source = s };
-	const struct part_reader sheets = { sheet_start, no_end, NULL, s };
-	const struct part_reader relations = { relation_start, no_end, NULL, &search };
+	const struct part_reader sheets = { sheet_start, NULL, NULL, s };
+	const struct part_reader relations = { relation_start, NULL, NULL, &search };
 	layout_find(p, &search.layout);
 	if (package_read(p, search.layout.book, &sheets, f) < 0)
 		return -1;
@@ -128,7 +120,7 @@ static int read_related(struct package *p, const char *type, const struct part_r
 {
 	struct layout l;
 	struct related r = { .type = type, .directory = l.directory };
-	const struct part_reader relations = { related_start, no_end, NULL, &r };
+	const struct part_reader relations = { related_start, NULL, NULL, &r };
 	layout_find(p, &l);
 	snprintf(r.part, sizeof r.part, "%.200s%s.xml", l.directory, type);
 	if (package_read(p, l.relations, &relations, f) < 0)
@@ -255,7 +247,7 @@ static int workbook_start(void *ctx, const char *name, const char **attribute, s
 static int styles_read(struct package *p, struct styles *s, struct fault *f)
 {
 	const struct part_reader styles = { styles_start, styles_end, NULL, s };
-	const struct part_reader workbook = { workbook_start, no_end, NULL, s };
+	const struct part_reader workbook = { workbook_start, NULL, NULL, s };
 	struct layout l;
 	layout_find(p, &l);
 	if (package_read(p, l.book, &workbook, f) < 0)

@@ -6,15 +6,9 @@
 #include <string.h>
 
 #include "cli/core/fields/fields.h"
+#include "cli/core/output/json.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"
-
-/* Returns "" for anything but a string. */
-static const char *text_of(const json_t *object, const char *key)
-{
-	const char *text = json_string_value(json_object_get(object, key));
-	return text ? text : "";
-}
 
 json_t *exported_parse(const char *text, size_t size)
 {
@@ -22,7 +16,7 @@ json_t *exported_parse(const char *text, size_t size)
 	if (!memmem(text, size, mark, sizeof mark - 1))
 		return NULL;
 	json_t *line = json_loadb(text, size, JSON_REJECT_DUPLICATES, NULL);
-	if (*text_of(line, "reference") && json_object_get(line, "body")
+	if (*text_in(line, "reference") && json_object_get(line, "body")
 	    && json_is_array(json_object_get(line, "identifiers")))
 		return line;
 	json_decref(line);
@@ -36,7 +30,7 @@ bool exported_is_cursor(const char *text, size_t size)
 		return false;
 	json_t *line = json_loadb(text, size, JSON_REJECT_DUPLICATES, NULL);
 	const bool is_cursor = json_object_size(line) == 1u + !!json_object_get(line, "restarted")
-			       && *text_of(line, "cursor");
+			       && *text_in(line, "cursor");
 	json_decref(line);
 	return is_cursor;
 }
@@ -46,7 +40,7 @@ bool exported_is_cursor(const char *text, size_t size)
 /* The field that holds the scope of that identifier; NULL: it has none. */
 static const char *scope_field(const json_t *ident)
 {
-	const char *kind = text_of(ident, "kind");
+	const char *kind = text_in(ident, "kind");
 	if (!strcmp(kind, "label") || !strcmp(kind, "asset_tag"))
 		return "scope";
 	const bool has_maker = !strcmp(kind, "serial") || !strcmp(kind, "board_serial")
@@ -57,16 +51,16 @@ static const char *scope_field(const json_t *ident)
 /* The author's own labels become those of the importing workshop. */
 static const char *scope_of(const json_t *ident, const char *author)
 {
-	const char *scope = text_of(ident, "scope");
-	return !strcmp(text_of(ident, "kind"), "label") && !strcmp(scope, author) ? "" : scope;
+	const char *scope = text_in(ident, "scope");
+	return !strcmp(text_in(ident, "kind"), "label") && !strcmp(scope, author) ? "" : scope;
 }
 
 /* Adds the identifier to the event, unless it needs another scope than an earlier one. */
 static bool add_identifier(json_t *event, json_t *scopes, const json_t *ident, const char *author)
 {
-	const char *field = scope_field(ident), *kind = text_of(ident, "kind");
+	const char *field = scope_field(ident), *kind = text_in(ident, "kind");
 	const char *scope = scope_of(ident, author);
-	if (field && json_object_get(scopes, field) && strcmp(text_of(scopes, field), scope) != 0)
+	if (field && json_object_get(scopes, field) && strcmp(text_in(scopes, field), scope) != 0)
 		return false;
 	if (field)
 		json_object_set_new(scopes, field, json_string(scope));
@@ -80,8 +74,8 @@ static bool add_identifier(json_t *event, json_t *scopes, const json_t *ident, c
 
 static json_t *link_side(const json_t *ident, const char *author)
 {
-	json_t *side = json_pack("{s:s, s:s}", "kind", text_of(ident, "kind"), "value",
-				 text_of(ident, "value"));
+	json_t *side = json_pack("{s:s, s:s}", "kind", text_in(ident, "kind"), "value",
+				 text_in(ident, "value"));
 	if (scope_field(ident) && *scope_of(ident, author))
 		json_object_set_new(side, scope_field(ident), json_string(scope_of(ident, author)));
 	return side;
@@ -90,7 +84,7 @@ static json_t *link_side(const json_t *ident, const char *author)
 static void add_link(json_t *events, const json_t *line, const json_t *a, const json_t *b,
 		     json_t *linked)
 {
-	const char *author = text_of(line, "author");
+	const char *author = text_in(line, "author");
 	json_t *link = json_pack("{s:s, s:s, s:o, s:o}", "kind", "identity_linked", "direction",
 				 "link", "a", link_side(a, author), "b", link_side(b, author));
 	char *text = json_dumps(link, JSON_COMPACT);
@@ -114,7 +108,7 @@ static void add_identifiers(json_t *events, const json_t *line, json_t *linked)
 		const json_t *ident = json_array_get(all, i);
 		if (count < EVENT_IDENTIFIERS_MAX
 		    && add_identifier(json_array_get(events, 0), scopes, ident,
-				      text_of(line, "author")))
+				      text_in(line, "author")))
 			count++;
 		else
 			add_link(events, line, json_array_get(all, 0), ident, linked);
@@ -132,10 +126,10 @@ static json_t *attachments_of(const json_t *line)
 		const json_t *one = json_array_get(all, i),
 			     *size = json_object_get(one, "size_bytes");
 		json_array_append_new(list,
-				      size ? json_sprintf("%s:%lld:%s", text_of(one, "sha256"),
+				      size ? json_sprintf("%s:%lld:%s", text_in(one, "sha256"),
 							  (long long)json_integer_value(size),
-							  text_of(one, "media_type"))
-					   : json_string(text_of(one, "sha256")));
+							  text_in(one, "media_type"))
+					   : json_string(text_in(one, "sha256")));
 	}
 	return list;
 }
@@ -144,7 +138,7 @@ static json_t *attachments_of(const json_t *line)
 static void complete_hand_over(json_t *event)
 {
 	char department[4];
-	commune_department(text_of(event, "commune"), department);
+	commune_department(text_in(event, "commune"), department);
 	if (!json_object_get(event, "public"))
 		json_object_set_new(event, "public", json_string("not_known"));
 	if (!json_object_get(event, "department"))
@@ -155,7 +149,7 @@ json_t *exported_events(const json_t *line, const struct registry *members, cons
 			json_t *linked, struct fault *f)
 {
 	static const char *const kept[] = { "kind", "id", "commune", "lot", "agreement" };
-	const char *author = text_of(line, "author"), *kind = text_of(line, "kind");
+	const char *author = text_in(line, "author"), *kind = text_in(line, "kind");
 	if (strcmp(author, self) != 0 && registry_by_name(members, author)) {
 		fault_set(f, FAULT_INPUT,
 			  "this event cannot be imported, because the member %s already recorded "

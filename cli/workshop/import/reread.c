@@ -15,7 +15,6 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/import/evidence.h"
 #include "proto/base/array.h"
-#include "proto/device/device.h"
 
 struct reread {
 	struct import *i;

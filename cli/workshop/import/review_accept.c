@@ -20,7 +20,6 @@
 #include "cli/workshop/import/remarks.h"
 #include "cli/workshop/import/review.h"
 #include "proto/base/shell.h"
-#include "proto/device/device.h"
 #include "proto/event/check.h"
 
 const struct kind *review_kind(const struct waiting_item *item)

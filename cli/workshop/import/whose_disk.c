@@ -22,7 +22,6 @@
 #include "cli/workshop/import/evidence.h"
 #include "proto/base/array.h"
 #include "proto/base/shell.h"
-#include "proto/device/device.h"
 #include "proto/history/history.h"
 #include "proto/ident/ident.h"
 

@@ -2,7 +2,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/lists/register.h"
 

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/text.h"
 #include "cli/workshop/lists/register.h"
 #include "proto/event/id.h"
 

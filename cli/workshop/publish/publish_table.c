@@ -12,7 +12,6 @@
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/indicators/indicators.h"
-#include "proto/input/input.h"
 #include "proto/wire/unpack.h"
 
 #define YEARS_MAX 30

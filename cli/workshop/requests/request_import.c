@@ -46,12 +46,6 @@ struct work {
 	json_t *seen;
 };
 
-static const char *value_of(const struct fields *row, const char *name)
-{
-	const char *value = fields_value(row, name);
-	return value ? value : "";
-}
-
 /* Returns how often the key has occurred in the list so far. */
 static json_int_t count_key(json_t *seen, const char *key)
 {
@@ -126,7 +120,7 @@ static struct request *claim_request(struct work *w, const struct row *row, unsi
 
 static int read_request(struct work *w, struct row *row, struct fault *f)
 {
-	const char *date = value_of(&row->fields, "date");
+	const char *date = fields_text(&row->fields, "date");
 	if (request_read(&w->recording, &row->fields, &row->wanted, f) < 0
 	    || (*date && day_read(date, row->day, f) < 0))
 		return -1;
@@ -263,10 +257,10 @@ static int compare_hand_over(const struct selection *a, const struct fields *row
 	const struct form *s = a->device;
 	const struct life *life = life_meant(&s->known.life->view.lives, s->typed);
 	const struct life_line *line = life ? life_hand_over(life, life->cycle_count - 1) : NULL;
-	const char *person = value_of(row, "person");
+	const char *person = fields_text(row, "person");
 	char day[TIME_TEXT], recorded[TIME_TEXT] = "";
 	Trac__Event *typed = NULL;
-	if (day_read(value_of(row, "date"), day, f) < 0
+	if (day_read(fields_text(row, "date"), day, f) < 0
 	    || (line && parties_read_hand_over(a->context.home, line->input->event, &typed, f) < 0))
 		return -1;
 	if (line)
@@ -289,14 +283,14 @@ static int pass_on(struct work *w, struct fields *row, struct fault *f)
 	struct selection a;
 	if (lists_take_imeis(&w->im->list->list, row, f) < 0)
 		return -1;
-	char *name = (char *)value_of(row, *value_of(row, "imei") ? "imei" : "serial");
+	char *name = (char *)fields_text(row, *fields_text(row, "imei") ? "imei" : "serial");
 	if (!*name)
 		return fault_set(f, FAULT_INPUT, "the row has no serial number. Add it");
-	if (!*value_of(row, "date"))
+	if (!*fields_text(row, "date"))
 		return ROW_UNDATED;
 	int rc = action_select(&a, &w->im->by, &name, 1, f);
-	if (rc == 0 && !a.device->known.candidates && *value_of(row, "serial")) {
-		name = (char *)value_of(row, "serial");
+	if (rc == 0 && !a.device->known.candidates && *fields_text(row, "serial")) {
+		name = (char *)fields_text(row, "serial");
 		action_clear(&a);
 		rc = action_select(&a, &w->im->by, &name, 1, f);
 	}

@@ -10,8 +10,7 @@
 
 const char *visit_arg(const struct visit *v, const char *name)
 {
-	const char *value = fields_value(&v->args, name);
-	return value ? value : "";
+	return fields_text(&v->args, name);
 }
 
 int visit_go(struct visit *v, const char *fmt, ...)

@@ -61,11 +61,6 @@ void list_table_begin(struct visit *v, const char *title)
 	     title, title);
 }
 
-void list_table_end(struct visit *v)
-{
-	html(v, "</tbody></table></div>\n");
-}
-
 static void write_page_link(struct visit *v, uint64_t page, const char *attributes,
 			    const char *text)
 {

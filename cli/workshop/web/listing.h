@@ -27,7 +27,6 @@ const char *list_address(const struct visit *v, const char *name, const char *va
 unsigned list_skipped(const struct visit *v);
 /* Begins a table in a card, up to its first column heading. `title` is HTML. */
 void list_table_begin(struct visit *v, const char *title);
-void list_table_end(struct visit *v);
 /* "1 to 25 of 58", and the links to the other pages. */
 void list_pager(struct visit *v, uint64_t total);
 /* Makes the answer a CSV file with these column titles, which end with NULL. */

@@ -74,7 +74,7 @@ static void opens_what_proves(void **state)
 	if (bundle_open(&b, SPAN(t->bundle), authority(t), &f))
 		fail_msg("%s", f.text);
 	assert_int_equal(b.count, 10);
-	assert_int_equal(b.known_count, 0);
+	assert_int_equal(b.message->n_known, 0);
 	assert_int_equal(registry_count(b.registry), 3);
 	for (unsigned i = 0; i < 10; i++) {
 		const struct proved_entry *e = &b.entry[i];
@@ -415,7 +415,7 @@ static void checks_known_heads(void **state)
 	head.held = 7;
 	pack(&extra, &t->bundle);
 	assert_int_equal(bundle_open(&b, SPAN(t->bundle), authority(t), &f), 0);
-	assert_int_equal(b.known_count, 1);
+	assert_int_equal(b.message->n_known, 1);
 	assert_true(b.message->known[0]->held == 7);
 	bundle_clear(&b);
 	t->bundle.used = used;

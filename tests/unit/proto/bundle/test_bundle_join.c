@@ -277,7 +277,7 @@ static void what_one_hub_lacks_may_be_missing(void **state)
 		t->opened[hub].message->known = list;
 		t->opened[hub].message->n_known = 1;
 		join(t, &j, &b);
-		assert_int_equal(1, b.known_count);
+		assert_int_equal(1, b.message->n_known);
 		assert_int_equal(9, b.message->known[0]->size);
 		bundle_clear(&b);
 		joined_clear(&j);
@@ -303,7 +303,7 @@ static void own_entries_are_not_missing(void **state)
 	t->opened[1].message->n_known = 1;
 	for (known.size = 2; known.size <= 3; known.size++) {
 		join(t, &j, &b);
-		assert_int_equal(known.size == 3, b.known_count);
+		assert_int_equal(known.size == 3, b.message->n_known);
 		bundle_clear(&b);
 		joined_clear(&j);
 	}

@@ -223,7 +223,6 @@ static void statements_are_named(void **state)
 	assert_false(bundle_revoked_said(&b, "atelier-a", &s));
 	assert_true(bundle_revoked_said(&b, "atelier-b", &s));
 	assert_true(s.index == 3);
-	assert_int_equal(s.reason, TRAC__REVOKE_REASON__RETIRED);
 	assert_true(s.time_ms > 0);
 	bundle_last_said(&b, &s);
 	assert_true(s.index == 3);
