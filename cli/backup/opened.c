@@ -124,10 +124,8 @@ static int take_keys(struct opened *o, struct fault *f)
 	if (o->named_keys)
 		return restore_keys_import(o->named_keys, o->staging.path, f);
 	/* Only sealed keys of old versions have those of beneficiaries, which the home may lack. */
-	char beneficiaries[PATH_MAX];
 	const bool home_lacks_none = !o->ignores_home && made_exists(o->home, "keys/sign.key")
-				     && home_path(o->home, "private", beneficiaries)
-				     && access(beneficiaries, F_OK) == 0;
+				     && home_has(o->home, "private");
 	if (o->is_sealed || home_lacks_none || !*o->nearby_keys)
 		return 0;
 	return take_sealed_keys(o, o->nearby_keys, f);

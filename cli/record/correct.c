@@ -12,7 +12,6 @@
 #include "cli/core/output/text.h"
 #include "cli/core/wording/sentences.h"
 #include "cli/record/record_complete.h"
-#include "cli/record/typed_action.h"
 #include "cli/terminal/person.h"
 #include "cli/terminal/wrap.h"
 #include "proto/base/shell.h"

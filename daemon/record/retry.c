@@ -185,18 +185,12 @@ static const char *find_difference(const struct comparison *c, const ProtobufCMe
 
 /* --- events --- */
 
-/* trac replaces the time of day and the commune of these events. */
-static bool may_be_coarse(const Trac__Event *e)
-{
-	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-	       || e->body_case == TRAC__EVENT__BODY_RETURNED
-	       || e->body_case == TRAC__EVENT__BODY_TRAINING_GIVEN;
-}
-
 /* A date without a zone is another instant after the machine's zone has changed. */
 static bool is_same_date(const Trac__Event *recorded, const Trac__Event *sent, unsigned given)
 {
-	const int64_t unit = (given & TRAC__GIVEN__GIVEN_TIME) && !may_be_coarse(sent) ? 1 : DAY_MS;
+	const int64_t unit = (given & TRAC__GIVEN__GIVEN_TIME) && !event_is_dated_by_day(sent)
+				     ? 1
+				     : DAY_MS;
 	const int64_t zone = sent->zone_minutes * MINUTE_MS, local = (sent->time_ms + zone) / unit;
 	return (recorded->time_ms + zone) / unit == local
 	       || (recorded->time_ms + recorded->zone_minutes * MINUTE_MS) / unit == local;
@@ -210,8 +204,8 @@ static const char *compare_events(struct comparison *c, Trac__Event *recorded, T
 	const struct kind *kind;
 	if ((given & TRAC__GIVEN__GIVEN_DAY) && !is_same_date(recorded, sent, given))
 		return "date";
-	if ((given & TRAC__GIVEN__GIVEN_COMMUNE) && !may_be_coarse(sent) && recorded->commune
-	    && strcmp(sent->commune, c->record->settings->commune) != 0
+	if ((given & TRAC__GIVEN__GIVEN_COMMUNE) && !event_is_dated_by_day(sent)
+	    && recorded->commune && strcmp(sent->commune, c->record->settings->commune) != 0
 	    && strcmp(sent->commune, recorded->commune) != 0)
 		return "commune";
 	shorten_texts(c, recorded, sent);

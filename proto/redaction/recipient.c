@@ -140,3 +140,10 @@ void recipient_audited(const Trac__Event *typed, struct buffer *out)
 	e->has_erases = false;
 	pack(e, out);
 }
+
+bool event_is_dated_by_day(const Trac__Event *e)
+{
+	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+	       || e->body_case == TRAC__EVENT__BODY_RETURNED
+	       || e->body_case == TRAC__EVENT__BODY_TRAINING_GIVEN;
+}

@@ -53,4 +53,8 @@ struct recipient_draft {
 /* Returns e, which is about a household or names somebody, without what stays. */
 Trac__Event *recipient_hidden(const Trac__Event *e, enum stays what, struct recipient_draft *out);
 
+/* Returns true for an event that may be about a household, of which the log has only the day.
+ * trac replaces its time of day and its commune. */
+bool event_is_dated_by_day(const Trac__Event *e);
+
 #endif

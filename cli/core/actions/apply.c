@@ -116,7 +116,7 @@ static int add_event(const struct statement *s, struct batch *b, const struct fi
 	if (b->listener.add)
 		return b->listener.add(b->listener.ctx, event, id, f);
 	if (!s->is_complete)
-		return batch_add_typed(b, event, d, 0, f);
+		return batch_add_typed(b, event, d, f);
 	/* The ids of a form are not the user's, and its events keep their order within one date. */
 	const int64_t last_ms = b->count ? batch_event(b, b->count - 1)->recorded_ms : 0;
 	d.commune = s->commune;

@@ -15,7 +15,7 @@ static int add_listed(struct batch *b, const struct listed_action *one, struct f
 	d.needs_details = true;
 	if (k && fields_value(&one->fields, "kind") && kind_by_name(word)
 	    && (!has_effects || recording_is_complete(b->commune, &one->fields))) {
-		if (batch_add_typed(b, &one->fields, d, 0, f) == 0)
+		if (batch_add_typed(b, &one->fields, d, f) == 0)
 			return 0;
 		if (f->code != FAULT_INPUT || recording_is_complete(b->commune, &one->fields))
 			return -1;

@@ -15,6 +15,7 @@
 #include "proto/event/reflect.h"
 #include "proto/history/history.h"
 #include "proto/input/value.h"
+#include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 
 static const char *const envelope[] = { "lot", "agreement", "operator" };
@@ -43,13 +44,6 @@ static const char *stored_name(const char *name, char out[FIELD_NAME_SIZE])
 		return name;
 	snprintf(out, FIELD_NAME_SIZE, "%.*s%s", (int)(last - name), name, value_own_field(last));
 	return out;
-}
-
-bool event_is_dated_by_day(const Trac__Event *e)
-{
-	return e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-	       || e->body_case == TRAC__EVENT__BODY_RETURNED
-	       || e->body_case == TRAC__EVENT__BODY_TRAINING_GIVEN;
 }
 
 int amend_read_fields(const Trac__Event *e, struct fields *out, struct fault *f)

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/actions/actions.h"
 #include "cli/core/corrections/internal.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"

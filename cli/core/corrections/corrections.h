@@ -89,8 +89,6 @@ int correction_edit(const struct correction_request *q, struct correction_result
 		    struct fault *f);
 /* An edit fails with this message if it would move an event to an unknown device. */
 extern const char correction_move_refusal[];
-/* Returns true if a typed name is that of a field of a device. */
-bool correction_is_device_field(const char *name);
 /* Returns true if an event of this workshop can be edited alone. */
 bool correction_can_edit(const Trac__Event *e);
 /* Describes the current version of an event, and appends its kind and its fields to `fields`. */

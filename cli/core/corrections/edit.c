@@ -54,11 +54,6 @@ static const char *answer_name(const char *typed)
 	return strcmp(typed, EDIT_MAINBOARD) ? NULL : EDIT_MAINBOARD;
 }
 
-bool correction_is_device_field(const char *name)
-{
-	return answer_name(name) != NULL;
-}
-
 static bool has_field(const struct kind *k, const char *typed)
 {
 	char name[FIELD_NAME_SIZE];

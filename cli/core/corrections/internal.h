@@ -7,8 +7,6 @@
 
 /* --- amend.c --- */
 
-/* Returns true for an event that may be about a household, of which the log has only the day. */
-bool event_is_dated_by_day(const Trac__Event *e);
 /* Appends the fields that can be changed: the date, the lot, the agreement, the operator and those
  * of the body. */
 int amend_read_fields(const Trac__Event *e, struct fields *out, struct fault *f);

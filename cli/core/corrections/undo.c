@@ -8,6 +8,7 @@
 #include "cli/core/wording/sentences.h"
 #include "proto/event/check.h"
 #include "proto/event/id.h"
+#include "proto/redaction/recipient.h"
 
 /* The number of entries at the end of the log among which the last action is sought. */
 #define LAST_ENTRIES 500

@@ -211,15 +211,9 @@ int effects_find(struct batch *b, struct fault *f)
 
 /* --- reporting --- */
 
-static const char *text_of(const json_t *object, const char *key)
-{
-	const char *text = json_string_value(json_object_get(object, key));
-	return text ? text : "";
-}
-
 bool effect_needs_consent(const json_t *one)
 {
-	const char *code = text_of(one, "code");
+	const char *code = text_in(one, "code");
 	return json_object_get(one, "document") || json_object_get(one, "contradicts")
 	       || !strcmp(code, effect[FACT_ERASED][0].code)
 	       || !strcmp(code, effect[FACT_ERASED][1].code);
@@ -229,17 +223,17 @@ static void write_document(const json_t *document, struct buffer *out)
 {
 	const int year = (int)json_integer_value(json_object_get(document, "year"));
 	const int devices = (int)json_integer_value(json_object_get(document, "devices"));
-	if (*text_of(document, "reference")) {
-		write_format(out, "%s", text_of(document, "reference"));
+	if (*text_in(document, "reference")) {
+		write_format(out, "%s", text_in(document, "reference"));
 		return;
 	}
 	char day[TIME_TEXT], shown[TIME_TEXT];
-	snprintf(day, sizeof day, "%.10s", text_of(document, "created"));
+	snprintf(day, sizeof day, "%.10s", text_in(document, "created"));
 	write_format(out, _("created on %s"), day_format(day, shown));
-	if (*text_of(document, "donor"))
-		write_format(out, _(", donor %s"), text_of(document, "donor"));
-	if (*text_of(document, "lot"))
-		write_format(out, _(", lot %s"), safe(text_of(document, "lot")));
+	if (*text_in(document, "donor"))
+		write_format(out, _(", donor %s"), text_in(document, "donor"));
+	if (*text_in(document, "lot"))
+		write_format(out, _(", lot %s"), safe(text_in(document, "lot")));
 	if (year)
 		write_format(out, _(", year %d"), year);
 	write_format(out, ", ");
@@ -249,11 +243,11 @@ static void write_document(const json_t *document, struct buffer *out)
 void effect_write(const json_t *one, struct buffer *out)
 {
 	const json_t *document = json_object_get(one, "document");
-	if (*text_of(one, "device"))
-		write_format(out, "%s%s", safe(text_of(one, "device")), _(": "));
-	write_format(out, "%s", _(text_of(one, "detail")));
-	if (*text_of(one, "reference"))
-		write_format(out, " (%s)", text_of(one, "reference"));
+	if (*text_in(one, "device"))
+		write_format(out, "%s%s", safe(text_in(one, "device")), _(": "));
+	write_format(out, "%s", _(text_in(one, "detail")));
+	if (*text_in(one, "reference"))
+		write_format(out, " (%s)", text_in(one, "reference"));
 	if (!document)
 		return;
 	write_format(out, " (");

@@ -7,7 +7,6 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/internal.h"
 #include "proto/calendar/commune.h"
-#include "proto/event/event.h"
 
 #define DAY_MS INT64_C(86400000)
 /* A day alone is its noon: fields_event() */

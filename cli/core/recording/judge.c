@@ -2,7 +2,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/core/output/text.h"
 #include "cli/core/recording/internal.h"
 #include "cli/core/wording/disk_question.h"
 #include "cli/core/wording/sentences.h"

@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include "cli/core/output/clock.h"
-#include "cli/core/output/lang.h"
 #include "cli/core/recording/internal.h"
 
 /* A writer holds the lock for milliseconds, unless it is suspended or tracd restarts. A page must

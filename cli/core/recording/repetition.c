@@ -5,7 +5,6 @@
 #include "cli/core/recording/internal.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/fact.h"
-#include "proto/event/keys.h"
 #include "proto/redaction/recipient.h"
 
 /* --- equal values --- */

@@ -2,7 +2,6 @@
  * count its household a second time. */
 #include "cli/core/output/lang.h"
 #include "cli/core/recording/internal.h"
-#include "proto/event/keys.h"
 #include "proto/redaction/recipient.h"
 #include "proto/wire/unpack.h"
 

@@ -6,7 +6,6 @@
  */
 #include <string.h>
 
-#include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"

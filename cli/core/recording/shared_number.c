@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cli/core/recording/internal.h"
-#include "proto/event/keys.h"
 #include "proto/redaction/serial_code.h"
 #include "proto/wire/unpack.h"
 

@@ -4,7 +4,6 @@
 #include "cli/core/attachments/attachments.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/recording/beneficiary.h"
-#include "cli/core/recording/household.h"
 #include "cli/core/recording/internal.h"
 
 static int validate(struct defaults d, const struct fields *event, struct fault *f)
@@ -98,22 +97,20 @@ static int resolve(struct batch *b, struct fields *event, struct defaults *d,
 	return beneficiary_fields(&b->client, event, d->id, is_dry_run, beneficiary, f);
 }
 
-int batch_add_typed(struct batch *b, const struct fields *event, struct defaults d, unsigned line,
-		    struct fault *f)
+int batch_add_typed(struct batch *b, const struct fields *event, struct defaults d, struct fault *f)
 {
 	struct beneficiary beneficiary;
 	struct fields resolved = { 0 };
 	d.commune = b->commune;
 	d.now_ms = clock_now_ms();
-	line = line ? line : b->line;
 	int rc = fields_copy(&resolved, event, f) < 0 ? -1
 						      : resolve(b, &resolved, &d, &beneficiary, f);
 	if (rc == 0) {
-		rc = batch_add(b, &resolved, &d, line, f);
+		rc = batch_add(b, &resolved, &d, b->line, f);
 		if (beneficiary.is_new && !b->options.is_dry_run)
 			rc = settle_beneficiary(b, &beneficiary, rc, f);
-	} else if (line) {
-		fault_prefix(f, "line %u", line);
+	} else if (b->line) {
+		fault_prefix(f, "line %u", b->line);
 	}
 	fields_clear(&resolved);
 	return rc;

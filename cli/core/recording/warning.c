@@ -4,7 +4,6 @@
 #include "cli/core/output/text.h"
 #include "cli/core/recording/internal.h"
 #include "cli/core/wording/erasure_text.h"
-#include "proto/event/fact.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
 #include "proto/verdict/verdict.h"

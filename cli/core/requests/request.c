@@ -191,7 +191,7 @@ static int send_request(struct batch *r, const struct request *request, const st
 		return -1;
 	int rc = make_event(request, fields, &event, f);
 	if (rc == 0
-	    && (rc = batch_add_typed(r, &event, defaults_with_id(request->first.event), 0, f)) == 0)
+	    && (rc = batch_add_typed(r, &event, defaults_with_id(request->first.event), f)) == 0)
 		rc = batch_send(r, f);
 	if (rc < 0 && !r->result.unsure)
 		store_texts(home, request, true, &ignored);
@@ -362,7 +362,7 @@ static int replace_event(struct batch *r, const struct request *known, const str
 	random_event_id(clock_now_ms(), correction);
 	const uint8_t *earlier = known->first.event;
 	const bool is_added = make_event(&e->request, &e->fields, &event, f) == 0
-			      && batch_add_typed(r, &event, defaults_with_id(id), 0, f) == 0
+			      && batch_add_typed(r, &event, defaults_with_id(id), f) == 0
 			      && correction_add(r, correction, earlier, id, f) == 0;
 	fields_clear(&event);
 	return is_added ? batch_send(r, f) : -1;
@@ -425,7 +425,7 @@ int request_retract(const char *home, const struct request *r, struct fault *f)
 	int rc = batch_open(recording, home, f);
 	if (rc == 0)
 		rc = batch_add_typed(recording, &(struct fields){ .count = 3, .at = field },
-				     defaults_with_id(id), 0, f);
+				     defaults_with_id(id), f);
 	if (rc == 0)
 		rc = batch_send(recording, f);
 	batch_close(recording);

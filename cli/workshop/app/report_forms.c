@@ -207,8 +207,7 @@ static int record_entry(const struct visit *v, struct fault *f)
 	int rc = batch_open(r, v->web->c->home, f);
 	if (rc == 0
 	    && (read_entry(v, form, &event, &summary, f) < 0
-		|| batch_add_typed(r, &event, defaults_with_id(id), 0, f) < 0
-		|| batch_send(r, f) < 0))
+		|| batch_add_typed(r, &event, defaults_with_id(id), f) < 0 || batch_send(r, f) < 0))
 		rc = -1;
 	activity_set_worker(visit_who(v));
 	if (rc == 0)

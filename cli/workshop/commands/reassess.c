@@ -243,8 +243,7 @@ static int create_marker(const char *home, const char *name, struct fault *f)
 
 static void dismiss_reminder(const char *home)
 {
-	char path[PATH_MAX];
-	if (home_path(home, REASSESS_DUE, path) && access(path, F_OK) == 0)
+	if (home_has(home, REASSESS_DUE))
 		create_marker(home, REASSESS_DONE, &(struct fault){ 0 });
 }
 
