@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A device that a program has flooded with events keeps its alarm, and is not silently left out.
 # area: device
-# cost: light
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh

@@ -2,7 +2,7 @@
 # A device with thousands of events, caused by a hostile member or a junk
 # identifier: the node stays responsive while it folds them in the background.
 # area: query
-# cost: light
+# cost: heavy
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
