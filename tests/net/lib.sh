@@ -335,6 +335,12 @@ installed() {
 	local program
 	for program; do command -v "$program" >/dev/null || return 1; done
 }
+# is_unsanitized WHAT: false in the sanitized build, in which that check is reported as skipped
+is_unsanitized() {
+	[[ $BUILD = */san ]] || return 0
+	say "not possible: the sanitizers rule out $1"
+	return 1
+}
 # can_browse: true if Chromium can be driven here. Installs playwright-core and axe-core in $NPM.
 can_browse() {
 	installed chromium node npm ||

@@ -11,6 +11,8 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/backup/workshop.bash
 . tests/net/backup/workshop.bash
 installed strace || { say "missing: strace"; exit 0; }
+# LeakSanitizer cannot run in a process that strace is tracing.
+ASAN_OPTIONS+=:detect_leaks=0
 
 contents() {
 	(cd "$WORK/$1" && find . -type f ! -name '*.lock' ! -name '*.mdb' ! -name 'private.db*' \

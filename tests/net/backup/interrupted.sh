@@ -9,6 +9,8 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/backup/workshop.bash
 . tests/net/backup/workshop.bash
 installed strace || { say "missing: strace"; exit 0; }
+# LeakSanitizer cannot run in a process that strace is tracing.
+ASAN_OPTIONS+=:detect_leaks=0
 
 attach() { head -c 1000 /dev/urandom >"$WORK/file" && trac lac attach "$WORK/file" &>/dev/null; }
 restore() {

@@ -44,7 +44,9 @@ says "Device by device [" tests/lib/typist.py -- "$BIN/trac" verify "$WORK/large
 
 say "a proof that expands beyond the limit of a bundle is not read"
 large bomb "$WORK/large.pdf" "$WORK/bomb.pdf"
-refused 74 "its proof file is needed" prlimit --as=600000000 "$BIN/trac" verify "$WORK/bomb.pdf" \
+cap=()
+if is_unsanitized "a cap on memory"; then cap=(prlimit --as=600000000); fi
+refused 74 "its proof file is needed" "${cap[@]}" "$BIN/trac" verify "$WORK/bomb.pdf" \
 	--authority "$VKEY"
 if installed chromium; then
 	says "large.pdf partly" browse "$WORK/large.pdf"

@@ -8,6 +8,8 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 installed strace || { say "missing: strace" && exit 0; }
+# LeakSanitizer cannot run in a process that strace is tracing.
+ASAN_OPTIONS+=:detect_leaks=0
 trac lac init standalone --name lac --commune 31555 >/dev/null
 start lac
 enter_web lac

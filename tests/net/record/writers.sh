@@ -7,4 +7,6 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 installed strace || { say "missing: strace" && exit 0; }
+# LeakSanitizer cannot run in a process that strace is tracing.
+ASAN_OPTIONS+=:detect_leaks=0
 tests/world/writers.py "$BIN" "${SEED:-1}"

@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+is_unsanitized "a sandbox" || exit 0
 
 # child_of PID NAME
 child_of() { pgrep -P "$1" -x "$2"; }

@@ -8,6 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+is_unsanitized "another allocator" || exit 0
 # shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 

@@ -37,6 +37,19 @@ for version in 1.0.0 0.9.90; do
 	[[ ! -e $WORK/new && ! -e $WORK/second ]] || fail "a refused command has written files"
 done
 
+for program in gzip tar; do
+	say "a machine without $program"
+	rm -rf "${WORK:?}/bin" && mkdir "$WORK/bin"
+	for other in gzip tar; do [ $other = $program ] || ln -s "$(type -P $other)" "$WORK/bin"; done
+	lacks() { refused 78 "sudo apt install $program" env PATH="$WORK/bin" "$BIN/trac" --home "$@"; }
+	lacks "$WORK/lac" backup "$WORK/without-$program"
+	lacks "$WORK/new-$program" restore --from "$WORK/backup" --keys "$WORK/lac/keys"
+	[ ! -e "$WORK/new-$program" ] || fail "a refused restore has written files"
+done
+exits 0 trac lac restore --check "$WORK/backup"
+
+is_unsanitized "a sandbox" || exit 0
+before=$(files)
 say "a kernel without seccomp"
 cat >"$WORK/without-seccomp.py" <<'END'
 import ctypes, errno, os, sys
@@ -58,14 +71,3 @@ refused 78 'does not provide seccomp' "${without_seccomp[@]}" "$BIN/tracd" --hom
 [ "$(files)" = "$before" ] || fail "a refused start has changed files"
 starts() { (start lac "${without_seccomp[@]}"); }
 refused 1 'lac has ended' starts
-
-for program in gzip tar; do
-	say "a machine without $program"
-	rm -rf "${WORK:?}/bin" && mkdir "$WORK/bin"
-	for other in gzip tar; do [ $other = $program ] || ln -s "$(type -P $other)" "$WORK/bin"; done
-	lacks() { refused 78 "sudo apt install $program" env PATH="$WORK/bin" "$BIN/trac" --home "$@"; }
-	lacks "$WORK/lac" backup "$WORK/without-$program"
-	lacks "$WORK/new-$program" restore --from "$WORK/backup" --keys "$WORK/lac/keys"
-	[ ! -e "$WORK/new-$program" ] || fail "a refused restore has written files"
-done
-exits 0 trac lac restore --check "$WORK/backup"

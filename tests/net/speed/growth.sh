@@ -7,6 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+is_unsanitized Valgrind || exit 0
 need_built callgrind/tracd
 # shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh

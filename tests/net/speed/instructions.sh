@@ -15,6 +15,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+is_unsanitized Valgrind || exit 0
 # shellcheck source=tests/bench/members.sh
 . tests/bench/members.sh
 need_built bench/{client,many} callgrind/tracd

@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
+is_unsanitized Valgrind || exit 0
 need_built bench/{client,many,year} callgrind/tracd
 # shellcheck source=tests/bench/members.sh
 . tests/bench/members.sh

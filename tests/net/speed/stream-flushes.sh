@@ -8,6 +8,8 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 installed strace || { say "missing: strace"; exit 0; }
+# LeakSanitizer cannot run in a process that strace is tracing.
+ASAN_OPTIONS+=:detect_leaks=0
 
 TRACE=(strace -f -qq -e 'trace=fsync,fdatasync' -e signal=none -A -o "$WORK/flushes")
 trac shop init standalone --name shop --commune 31555 >/dev/null
