@@ -290,5 +290,7 @@ int main(int argc, char **argv)
 		return fault_exit(FAULT_CONFIG);
 	}
 	struct sending s = { .home = home, .where = settings.sql };
-	return run(&s, once);
+	const int status = run(&s, once);
+	PQfinish(s.to);
+	return status;
 }
