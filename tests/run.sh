@@ -62,7 +62,8 @@ start() {
 	(
 		wrapper=()
 		[[ $3 != */san ]] || wrapper=(tests/sanitized.sh)
-		trap 'kill -INT $! && wait; exit 130' TERM HUP
+		# A signal that reaches timeout just after its fork is not passed on to its group.
+		trap 'kill -INT $! && wait; kill -INT -- -$! 2>/dev/null; exit 130' TERM HUP
 		BUILD=$3 timeout -k 10 "$2" "${wrapper[@]}" "${@:4}" &
 		wait $!
 		status=$?
