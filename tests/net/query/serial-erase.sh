@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../../.."
 . tests/net/lib.sh
 # shellcheck source=tests/net/query/coded.bash
 . tests/net/query/coded.bash
-confirming not_arrived
+confirming not_arrived disputed foreign_disk
 
 erase() { trac "$1" erase --name "$2" --yes --json >"$WORK/erased-$1"; }
 is_settled() { json_matches '.waiting == 0' trac "$1" erase --status --json; }
