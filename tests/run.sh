@@ -20,7 +20,6 @@ least=${AT_ONCE:-$(($(nproc) * 2))} most=${AT_ONCE:-$(($(nproc) * 6))} LIMIT=${L
 deadline=${DEADLINE:-} grace=${GRACE:-360} record=${PASSED:-/dev/null}
 unset DEADLINE GRACE PASSED # Some tests run this script too.
 count=0 passed=0 passed_before=0 skipped=0 late=0 omitted_tests=0 failed=() stopped=()
-exec {silent}<> <(:)   # reading it is a pause
 declare -A name=() began=() log=() limit=()   # running tests, by process id
 logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
@@ -38,11 +37,11 @@ trap stop INT TERM HUP
 pause() {
 	local before after pid
 	read -ra before </proc/stat
-	for _ in {1..20}; do
+	for _ in {1..8}; do
 		for pid in "${!name[@]}"; do
 			[ ! -e "${log[$pid]}.cpu" ] || { finish "$pid"; return 1; }
 		done
-		read -rt 0.02 -u "$silent"
+		sleep 0.05 # The timeout of "read -t" could abort the trap, and leave the tests running.
 	done
 	read -ra after </proc/stat
 	[ $((after[4] - before[4])) -ge 20 ]   # hundredths of a second
@@ -62,8 +61,7 @@ start() {
 	(
 		wrapper=()
 		[[ $3 != */san ]] || wrapper=(tests/sanitized.sh)
-		# A signal that reaches timeout just after its fork is not passed on to its group.
-		trap 'kill -INT $! && wait; kill -INT -- -$! 2>/dev/null; exit 130' TERM HUP
+		trap 'kill -INT $! && wait; exit 130' TERM HUP
 		BUILD=$3 timeout -k 10 "$2" "${wrapper[@]}" "${@:4}" &
 		wait $!
 		status=$?
