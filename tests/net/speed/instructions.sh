@@ -39,6 +39,8 @@ fi
 # Counts the instructions for handling messages, for commits, and for writing the index. Each entry
 # to one of these functions toggles the counting, so one that another calls is left out.
 COUNTED=(on_readable on_commit on_late on_flush derive_destroy)
+# Depending on its moment, a status that this test polls may evaluate new events. That is left out.
+COUNTED+=(indicators_start_evaluation)
 
 # For start, whose first argument is the usual tracd.
 under_callgrind() {
@@ -108,8 +110,6 @@ count_trac trac-record-stream $((DEVICES * 2)) record - <"$WORK/stream"
 count_trac trac-import-logs $DEVICES import "$WORK/logs"
 
 stop member
-# The first status after the restart may evaluate these events, which is no part of a lookup.
-COUNTED+=(indicators_start_evaluation)
 start member under_callgrind
 wait_for 90 "the workshop asks the hub" shows member "$serial"
 "$client" process $SEED $EVENTS $LOOKUPS "$BIN/trac" --home "$WORK/member" show >/dev/null
