@@ -41,7 +41,8 @@ pause() {
 		for pid in "${!name[@]}"; do
 			[ ! -e "${log[$pid]}.cpu" ] || { finish "$pid"; return 1; }
 		done
-		sleep 0.05 # The timeout of "read -t" could abort the trap, and leave the tests running.
+		# The timeout of "read -t" could abort the trap, and leave the tests running.
+		sleep 0.05
 	done
 	read -ra after </proc/stat
 	[ $((after[4] - before[4])) -ge 20 ]   # hundredths of a second
