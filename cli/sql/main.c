@@ -82,14 +82,14 @@ static const char await_readers[] =
 	"raise 'an open transaction prevents the removal of erased rows: end it (see pg_stat_activity)'; end $$";
 
 /* Old text stays in the files of tables until they are written anew: the entry, and a donor that it
- * named, for whom devices count until the figures are those of the copy. So do frequent values, in
- * the statistics. What waits for that is forgotten last, so that a kill in between leaves it to the
- * next batch. */
+ * named, for whom devices count until the figures are those of the copy. So do the statistics of
+ * tables that a new layout has replaced. What waits for that is forgotten last, so that a kill in
+ * between leaves it to the next batch. */
 static int finish_erasing(PGconn *to, struct fault *f)
 {
 	static const char *const step[] = {
 		await_readers, "vacuum full event", "vacuum full contribution",
-		"analyze event", "analyze contribution", await_readers, "vacuum full pg_statistic",
+		"vacuum full pg_statistic",
 		("delete from erasure r using event e where e.log = r.log "
 		 "and e.index = r.index and e.id is null"),
 	};

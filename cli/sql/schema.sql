@@ -3,7 +3,7 @@
 -- tracd_data names another layout, the tables are made and filled anew. The views stay, since analysts
 -- build theirs on them: a new layout may add columns at their end, and changes none.
 create schema tracd_data;
-comment on schema tracd_data is 'tracd layout 3';
+comment on schema tracd_data is 'tracd layout 4';
 comment on schema tracd is 'Devices refurbished by the network: begin with the view figures';
 set local search_path = tracd_data;
 
@@ -29,6 +29,10 @@ create table contribution (log text not null, block bigint not null, device text
 	origin text not null, destination text not null, party text not null, value numeric not null);
 create index on contribution (log, block);
 create index on contribution (id, month);
+-- Statistics would copy texts that may be erased. Under Citus, they are out of tracd-sql's reach.
+alter table event alter lot set statistics 0, alter device set statistics 0,
+	alter body set statistics 0;
+alter table contribution alter party set statistics 0;
 
 -- finished values, also of medians and shares; "by" is as in trac indicators --by
 create table figure (by text not null, period text not null, place text not null, id text not null,

@@ -254,6 +254,9 @@ trac alpha record --quiet --no-names received serial=5CGSQERASE maker=HP label=P
 wait_for 30 "the name is there" names event ">"
 wait_for 30 "devices count for the name" names contribution ">"
 sql "analyze tracd_data.event, tracd_data.contribution"   # as the database does at times
+# Under Citus, the statistics are on other machines, whose files tracd-sql cannot rewrite.
+[ "$(sql "select count(*) from pg_stats s where s::text ~* 'Kowalczyk|5CGSQ'")" = 0 ] ||
+	fail "the statistics of the database hold users' text"
 sql checkpoint
 in_files || fail "the files of the database never had the name"
 # A reader whose snapshot is older than the erasure must not keep the name in the files.
