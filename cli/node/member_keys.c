@@ -239,7 +239,7 @@ static int state(struct context *c, const struct arguments *a, const struct home
 		return json_print(c->out, json_pack("{s:s, s:I, s:s}", "rotated", q.name, "from",
 						    (json_int_t)q.from, "sign_key", key), f);
 	if (!c->quiet)
-		fprintf(c->out, _("%s has new keys. After its first %" PRIu64 " entries, its log "
+		fprintf(c->out, _("%s has new keys. From index %" PRIu64 " on, its log "
 				  "is signed with:\n"
 				  "%s\n"),
 			q.name, q.from, key);
