@@ -17,6 +17,7 @@
 #include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
+#include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/redaction/recipient.h"
 #include "proto/tree/tree.h"
@@ -231,10 +232,13 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 	const int rc = e && event_device(e) ? audit_holds(c, (struct span){ bytes, size }, e, f) :
 		fault_set(f, FAULT_INPUT, "this line was not written by trac household --audit. "
 					  "Ask the workshop for the file again");
+	const bool is_corrected =
+		rc > 0 && e->id.len == EVENT_ID_SIZE && event_id_is_of_copy(e->id.data);
 	if (rc >= 0 && c->json) {
 		json_t *one = event_json(e);
 		json_object_set_new(one, "device", json_text(event_device(e)));
 		json_object_set_new(one, "holds", json_boolean(rc));
+		json_object_set_new(one, "corrected", json_boolean(is_corrected));
 		json_array_append_new(all, one);
 	} else if (rc >= 0) {
 		fprintf(c->out, rc ? _("%s: confirmed, the audit file matches what the workshop "
@@ -244,6 +248,9 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 			    "does not have it\n"),
 			safe(event_device(e)));
 		event_print(c, NULL, e);
+		if (is_corrected)
+			wrap_format(c->out, _("The workshop has corrected this hand-over since it "
+					      "first recorded it.\n"));
 	}
 	unpack_free(e);
 	free(bytes);
@@ -448,6 +455,6 @@ const struct verb verb_household = {
 		     "  trac household 5CD1234XYZ"),
 	.json = "{\"events\": [{\"id\": hex, \"time\", \"kind\", \"body\": {fields}, \"others_read\": {fields}}],\n"
 		" \"forgotten\", \"details_in_log\": bool, \"withdrawn\": N};\n"
-		"--audit: {\"file\"}; --check: events with \"device\", \"holds\": bool",
+		"--audit: {\"file\"}; --check: events with \"device\", \"holds\", \"corrected\": bool",
 	.option = option, .most = OPERANDS_ANY, .run = run,
 };

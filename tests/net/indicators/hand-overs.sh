@@ -148,6 +148,12 @@ LD_PRELOAD=$LATE trac alpha indicators send --yes --quiet
 wait_for 60 "it is stated anew" same
 [ "$(households lille)" = "$now" ] || fail "$(households lille), not $now"
 
+say "an auditor is told which hand-overs were corrected"
+trac alpha household --audit "$WORK/audit" "$late" "$given" >/dev/null
+assert_json '[.events[] | [.holds, .corrected]] == [[true, true], [true, false]]' \
+	trac lille household --check "$WORK/audit" --json
+says 'corrected this hand-over' trac lille household --check "$WORK/audit"
+
 say "a name that was erased leaves the list, too"
 trac alpha privacy person muret --json >"$WORK/person"
 grep -q ccas-muret "$WORK/person" || fail "a person is not told of what is kept"
