@@ -112,6 +112,11 @@ diff -r "$WORK"/{alpha,upgraded}/keys
 confirm_code alpha
 says "removed: $WORK/nights/2026-01-01" trac alpha backup "$WORK/nights" --keep 1
 
+say "a terminal does not show the passphrase that is typed"
+says 'passphrase of the keys:' tests/lib/typist.py "$(<"$WORK/words")" -- \
+	"$BIN/trac" --home "$WORK/other" restore --check "$WORK/backup"
+! grep -Ff "$WORK/words" "$WORK/out" || fail "the passphrase is shown"
+
 say "an old backup without keys does not pass the check"
 rm "$WORK/backup/keys.sealed"
 refused 1 'contains no keys' trac alpha restore --check "$WORK/backup"
