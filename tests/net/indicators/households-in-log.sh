@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Where an old log has household details, trac doctor and trac privacy report that other
-# members can read them.
+# Where an old log has household details, trac doctor, trac privacy and trac household --forget
+# report that other members can read them.
 # area: indicators
 # cost: light
 set -euo pipefail
@@ -30,4 +30,16 @@ wait_for 60 "nothing is readable" prints "No recorded event contains" unwrapped 
 says "Aucun événement déjà enregistré" unwrapped privacy register
 exits 0 trac alpha privacy
 if grep -i household "$WORK/out"; then fail "there is nothing to warn about"; fi
+check_all
+
+say "forgetting a recipient warns about details that are in the log"
+open_stored name-everywhere 0.3.0
+start alpha
+assert_json '.details_in_log == true' trac alpha household 5CG8ALL001 --json
+says "Other members can still read the household details" unwrapped household 5CG8ALL001 --forget
+receive alpha 5CG8NEWER1
+trac alpha record --quiet made_available serial=5CG8NEWER1 maker=HP mode=donation department=46 \
+	recipient_type=intermediary public=precarious person="Odile Petit"
+assert_json '.forgotten and .details_in_log == false' \
+	trac alpha household 5CG8NEWER1 --forget --json
 check_all
