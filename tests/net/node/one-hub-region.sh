@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A region has the authority and one hub, which invites the workshops. Lookups are complete, and all
-# nodes agree.
+# nodes agree. A silent workshop is not retired while an absent member may hold its last events.
 # area: node
 # cost: waiting
 set -euo pipefail
@@ -46,4 +46,14 @@ wait_for 30 "the sender counts it" mentions_shipment mer
 ! mentions_shipment lac || fail "lac counts a shipment between other members"
 exits 0 trac mer record transfer_sent "$(receive mer MER0000002 && echo MER0000002)" recipient=lac
 wait_for 30 "the recipient counts its own" prints '^1 shipped device' trac lac status
+
+say "the retirement of a silent workshop is refused, and the refusal names the absent members"
+stop mer
+stop val
+for node in authority hub; do
+	wait_for 30 "$node notices" json_matches \
+		'[.peers[].member] | index("lac") and all(. != "mer" and . != "val")' \
+		trac $node peers --json
+done
+refused 77 'may hold its last events: val. ' trac authority member revoke mer --reason retired --yes
 check_all
