@@ -228,7 +228,7 @@ static int check_silence(struct context *c, const char *name, const Trac__Retire
 		return fault_set(
 			f, FAULT_REFUSED,
 			"%s is not revoked: it did not answer (last known contact: %s). These absent "
-			"members may hold its last events: %s. Start its node with tracd 1.4 or later, "
+			"members may hold its last events: %s. Start its node with tracd, "
 			"or let them connect and read its USB drive. To continue without them, and "
 			"void the events that are unknown here, add --from %" PRIu64,
 			name, day, r->absent_names ? r->absent_names : "?", r->size);
@@ -238,7 +238,7 @@ static int check_silence(struct context *c, const char *name, const Trac__Retire
 		return fault_set(
 			f, FAULT_REFUSED,
 			"%s is not revoked: it did not answer (last known contact: %s), and may have "
-			"events that are unknown here. Start its node with tracd 1.4 or later, or "
+			"events that are unknown here. Start its node with tracd, or "
 			"read its USB drive with trac sync. Then repeat the command. To void all but "
 			"the events that are known here, add --from %" PRIu64,
 			name, day, r->size);
