@@ -29,7 +29,7 @@ rec WSH0TEST01 made_available mode=donation recipient_type=final_user public=not
 	department=31 date=2026-03-04
 for given in 3:everyone 4:not_known; do
 	rec "WSH0TEST0${given%:*}" made_available mode=donation recipient_type=final_user \
-		public="${given#*:}" department=31 date=2026-01-04
+		public="${given#*:}" department=31 date=2025-12-04
 done
 wait_for 30 "a report that is due is missing" json_matches \
 	'.workshops[0].missing | test("3 hand-overs of past months") and (test("lack a detail") | not)' \
@@ -72,6 +72,11 @@ shows '"collected": 2' '"collected": 2'
 shows '"recorded"' "$(date -u -d '2 days ago' +%Y-%m-02)"
 LANGUAGE=fr trac occitanie workshops 76 >"$WORK/out"
 shows 'Atelier Tarn' "n'a rien enregistré"
+
+say "--to limits the gaps to that period"
+# The period ends with a year, because a small total counts in the last month that it covers.
+trac occitanie workshops --to 2025-12 76 >"$WORK/out"
+shows 'Atelier Garonne' '1 hand-over lacks a detail that I03 needs'
 
 say "a hand-over whose report is not due is no gap"
 missing=$(trac occitanie workshops 76 --json | jq '.workshops[0].missing')
