@@ -53,6 +53,10 @@ exchange() {
 	by "$1" trac "$1" show 5CG7XSAME --proof "$WORK/$1.bundle" >/dev/null
 	"${version[authority]}/trac" verify "$WORK/$1.bundle" --authority "$VKEY" >/dev/null ||
 		fail "the bundle does not verify"
+	# In this bundle, the event is also from the version of $1.
+	by "$1" trac "$1" show "5CG7X${1^^}" --proof "$WORK/$1.own.bundle" >/dev/null
+	assert_json '.missing == [] and .proved == 1' \
+		"${version[authority]}/trac" verify "$WORK/$1.own.bundle" --authority "$VKEY" --json
 	record "$1" "5CG7Y${1^^}" donor="$donor"
 	by "$1" wait_for 20 "it is published" field_is "$1" published_size 2
 	by "$1" trac "$1" proof --donor "$donor" --year 2025 --out "$WORK/$1.proof" >/dev/null
