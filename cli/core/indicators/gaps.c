@@ -147,8 +147,9 @@ void gaps_append(struct buffer *out, uint64_t count, const char *format, bool fr
 void gaps_write(const struct workshop_gaps *w, bool french, struct buffer *out)
 {
 	gaps_append(out, w->overdue,
-		    dngettext("trac", "%s hand-over of a past month waits for a total",
-			      "%s hand-overs of past months wait for a total", w->overdue),
+		    dngettext("trac", "%s hand-over of a past month is in no total of this period",
+			      "%s hand-overs of past months are in no total of this period",
+			      w->overdue),
 		    french);
 	gaps_append(out, w->unspecified,
 		    dngettext("trac", "%s hand-over lacks a detail that I03 needs",
