@@ -44,7 +44,8 @@ const struct standalone_data standalone_shared[] = {
 			     N_("Serial numbers, models, wipes, tests, repairs, dates and costs") },
 	{ N_("Donors that are organisations"), N_("Their type and their SIRET") },
 	[SHARED_HAND_OVERS] = { N_("Hand-overs"),
-				N_("The day, the warranty, gift or sale, and the price") },
+				N_("The day and the warranty. The price too, for an organisation or "
+				   "if an earlier version recorded it") },
 	{ N_("Your workshop"), N_("Its name, its SIRET and its commune") },
 	{ 0 },
 };
