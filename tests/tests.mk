@@ -102,12 +102,12 @@ loops: all $(BUILD)/loops/loop
 # --- running -----------------------------------------------------------------
 # All programs and tests, with sanitizers. The runtimes are linked statically, because gcc's shared
 # UBSan ignores log_path, and its shared ASan must precede every preloaded library. The programs
-# look for conf/ two directories above their own, hence the link.
+# look for conf/ and doc/ two directories above their own, hence the links.
 SANITIZED = $(BUILD)/san
 sanitized:
 	@$(MAKE) BUILD=$(SANITIZED) SANITIZE=address,undefined \
 		SANITIZER_RUNTIMES='-static-libasan -static-libubsan' all tests
-	@ln -sfnr conf $(BUILD)/conf
+	@ln -sfr -t $(BUILD) conf doc
 
 ifdef SANITIZE
 WITH_STORE = $(BUILD)/bin/tracd $(BUILD)/liar/tracd $(BUILD)/unit/all
@@ -170,7 +170,7 @@ COUNTED = $(BUILD)/coverage
 coverage: packages-check-all
 	@$(PACKAGES) $(COVERAGE_PACKAGES)
 	@$(MAKE) $(JOBS) BUILD=$(COUNTED) COVERAGE=1 all tests
-	@ln -sfnr conf $(BUILD)/conf
+	@ln -sfr -t $(BUILD) conf doc
 	@tests/coverage.sh $(COUNTED) '$(value TESTS)'
 
 .PHONY: fuzz coverage
