@@ -62,7 +62,7 @@ if trac lille indicators --at "$WORK/published" --publish "$WORK/again" 2>"$WORK
 	fail "households are counted that no log has"
 fi
 grep -q 'personal data may have been removed' "$WORK/out" || fail "$(<"$WORK/out")"
-grep -q "for a total\|a detail that I03 needs" <(trac lille indicators --at "$WORK/published") ||
+grep -q "in no total\|a detail that I03 needs" <(trac lille indicators --at "$WORK/published") ||
 	fail "who compares the figures is not told what they lack"
 
 say "so they do at a node that was away"
