@@ -14,8 +14,8 @@ FIXED_TIME=2027-01-15T11:00:00Z
 
 # build_preload FILE SOURCE...: builds a library for LD_PRELOAD, which includes the test's clock
 build_preload() {
-	# shellcheck disable=SC2086  # FIXED_CLOCK has several options
-	"${CC:-cc}" -D_GNU_SOURCE -I. ${FIXED_CLOCK:-} -shared -fPIC -o "$@" tests/fixed_clock.c -ldl
+	# shellcheck disable=SC2086  # GCC and FIXED_CLOCK may have several words
+	${GCC:-gcc} -D_GNU_SOURCE -I. ${FIXED_CLOCK:-} -shared -fPIC -o "$@" tests/fixed_clock.c -ldl
 }
 
 # with_real_clock COMMAND...: for builds and downloads, which compare dates with the outside

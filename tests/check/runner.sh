@@ -76,7 +76,7 @@ printed 1 'not repeated: 1' '2 passed, 1 failed, 1 skipped'
 	tell tests/run.sh "resumes wrongly: $(xargs <"$work/ran")"
 
 # A sanitizer's report fails a test, although the test ignores the status of that process.
-cc -I. -fsanitize=address,undefined -static-libasan -static-libubsan -o "$work/faulty" \
+gcc -I. -fsanitize=address,undefined -static-libasan -static-libubsan -o "$work/faulty" \
 	proto/base/arena.c -x c - <<'END'
 #include "proto/base/arena.h"
 int main(int argc, char **argv)
