@@ -10,9 +10,9 @@
 #include "proto/event/event.h"
 #include "store/home/clock_history.h"
 
-/* 2026-12-03: a machine that runs this version cannot be earlier. Updated with each release. It is
+/* 2026-11-28: a machine that runs this version cannot be earlier. Updated with each release. It is
  * a constant to keep builds reproducible. */
-#define CLOCK_RELEASED_MS INT64_C(1796256000000)
+#define CLOCK_RELEASED_MS INT64_C(1795824000000)
 /* People notice a difference of this size in what they record. */
 #define CLOCK_NOTICED_MS INT64_C(300000)
 
