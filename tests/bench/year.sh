@@ -19,7 +19,7 @@ BY_MONTH=(--csv --by "month,department" I01 I02 I03 I03t)
 
 # Both stores together take a kilobyte for an event, and a redaction needs a copy of one.
 NEEDS=$((EVENTS / 1000000 + 1))
-[ -z "$YEARS" ] || NEEDS=$((NEEDS * 2))
+[ -z "$YEARS" ] || NEEDS=$((NEEDS * 3 / 2))
 HAS=$(($(df -k --output=avail "$TMPDIR" | tail -1) / 1000000))
 [ "$HAS" -ge "$NEEDS" ] || fail "$EVENTS events need $NEEDS GB in $TMPDIR, which has $HAS: set TMPDIR"
 
