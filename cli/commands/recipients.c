@@ -17,7 +17,6 @@
 #include "proto/base/shell.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
-#include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/redaction/recipient.h"
 #include "proto/tree/tree.h"
@@ -204,7 +203,8 @@ static int audit_write(struct context *c, const struct arguments *a, struct faul
 }
 
 /* Whether an event of its device has the hash of the line, and counts. -1: nobody can tell. */
-static int audit_holds(struct context *c, struct span line, const Trac__Event *e, struct fault *f)
+static int audit_holds(struct context *c, struct span line, const Trac__Event *e,
+		       bool *is_corrected, struct fault *f)
 {
 	const struct life_line *at;
 	struct query k;
@@ -216,6 +216,8 @@ static int audit_holds(struct context *c, struct span line, const Trac__Event *e
 		rc = line_stands(at) && in->kept.len == HASH_SIZE && in->id.len == e->id.len &&
 		     !memcmp(in->kept.data, h.b, HASH_SIZE) &&
 		     !memcmp(in->id.data, e->id.data, e->id.len);
+		if (rc && of < k.view.lives.count)
+			*is_corrected = known_hand_over_is_corrected(&k.view.lives.life[of], at);
 	}
 	query_clear(&k);
 	return rc;
@@ -229,11 +231,11 @@ static int audit_line(struct context *c, const char *hex, json_t *all, struct fa
 	Trac__Event *e = hex_read(bytes, size, hex) == 0
 				 ? event_of(&(ProtobufCBinaryData){ size, bytes })
 				 : NULL;
-	const int rc = e && event_device(e) ? audit_holds(c, (struct span){ bytes, size }, e, f) :
+	bool is_corrected = false;
+	const int rc = e && event_device(e) ?
+		audit_holds(c, (struct span){ bytes, size }, e, &is_corrected, f) :
 		fault_set(f, FAULT_INPUT, "this line was not written by trac household --audit. "
 					  "Ask the workshop for the file again");
-	const bool is_corrected =
-		rc > 0 && e->id.len == EVENT_ID_SIZE && event_id_is_of_copy(e->id.data);
 	if (rc >= 0 && c->json) {
 		json_t *one = event_json(e);
 		json_object_set_new(one, "device", json_text(event_device(e)));

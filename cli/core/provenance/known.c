@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "proto/device/device.h"
+#include "proto/event/id.h"
 #include "proto/history/history.h"
 #include "proto/ident/ident.h"
 #include "proto/redaction/serial_code.h"
@@ -185,6 +186,30 @@ const struct life_line *known_entry(const struct view *v, const char *reference)
 			return line;
 	}
 	return NULL;
+}
+
+static bool begins_passage(const struct life_line *line)
+{
+	const Trac__Event__BodyCase kind = line->input->event->body_case;
+	return line_counts(line)
+	       && (kind == TRAC__EVENT__BODY_RECEIVED || kind == TRAC__EVENT__BODY_RETURNED);
+}
+
+bool known_hand_over_is_corrected(const struct life *l, const struct life_line *hand_over)
+{
+	const ProtobufCBinaryData *id = &hand_over->input->event->id;
+	bool is_undone = false;
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (begins_passage(line)) {
+			if (line > hand_over)
+				break;
+			is_undone = false;
+		}
+		is_undone |= line->notes & NOTE_CORRECTED
+			     && line->input->event->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+			     && !strcmp(line->input->author, hand_over->input->author);
+	}
+	return is_undone || (id->len == EVENT_ID_SIZE && event_id_is_of_copy(id->data));
 }
 
 /* --- what stands in events --- */

@@ -228,6 +228,9 @@ const struct life_line *lives_next(const struct lives *l, unsigned *life, unsign
 /* These return the event with an id, or with a reference such as alpha/12, or else NULL. */
 const struct life_line *known_event(const struct lives *l, const uint8_t id[EVENT_ID_SIZE]);
 const struct life_line *known_entry(const struct view *v, const char *reference);
+/* Returns true if the hand-over is the result of an edit, or if its author has undone another
+ * hand-over since the arrival or return before it, and before the next one. */
+bool known_hand_over_is_corrected(const struct life *l, const struct life_line *hand_over);
 
 /* --- lookups before recording --- */
 
