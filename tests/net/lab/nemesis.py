@@ -13,6 +13,7 @@ The laws, each of which must have examined at least one case:
              incomplete. An event is published once so many servers show it that any two include
              one of them. An event that only a cut-off server has is as invisible as an unsent one.
   record     A workshop whose clock is right can record, unless two servers have wrong clocks.
+             A restored workshop may have to confirm an event, because it lacks earlier ones.
              After the repair, every workshop can record without any command.
   progress   Connected peers exchange events while no server is in reach, and a restored authority
              gets its member log back.
@@ -29,6 +30,7 @@ import collections
 import json
 import random
 import time
+from functools import partial
 
 from lab import expect, finish, wait
 from nemesis_faults import Faults
@@ -83,14 +85,18 @@ class Workload:
         """Returns True if the step was acknowledged."""
         other = self.dice.choice([one for one in shops[:4] if one is not shop])
         result = self.dice.choice(['success'] * 3 + ['failure'])
-        done = {
-            'receive': lambda: shop.receive(serial, '--json'),
-            'arrive': lambda: shop.run('record', 'received', serial, 'maker=HP', 'origin=network',
-                                       '--json'),
-            'wipe': lambda: shop.wipe(serial, result, 'confirm=repeated', '--json'),
-            'send': lambda: shop.send(serial, other, '--json'),
-            'give': lambda: shop.give(serial, '--json'),
-        }[step]()
+        command = {
+            'receive': partial(shop.receive, serial),
+            'arrive': partial(shop.run, 'record', 'received', serial, 'maker=HP', 'origin=network'),
+            'wipe': partial(shop.wipe, serial, result, '--confirm=repeated'),
+            'send': partial(shop.send, serial, other),
+            'give': partial(shop.give, serial),
+        }[step]
+        done = command('--json')
+        if done.returncode and done.stdout and shop.was_restored:
+            done = command('--json', *(f'--confirm={warning["code"]}'
+                                       for warning in json.loads(done.stdout)['warnings']
+                                       if warning['contradicts']))
         if shop not in self.faults.excused:
             examine('record', not done.returncode, f'{shop.name}: {done.text}')
         if done.returncode:
