@@ -48,7 +48,8 @@ wait_for 60 "alpha asks two hubs" json_matches '.hubs | length == 2' trac alpha 
 say "with hubs, the answer has an event that only they know"
 make_node workshop beta --commune 59350
 start beta
-trac beta record -q stocked serial=5CG800599X maker=HP place=shop confirm=not_arrived
+# The warning depends on whether beta already has the log of alpha.
+trac beta record -q stocked serial=5CG800599X maker=HP place=shop confirm=not_arrived,not_counted
 for hub in lille lyon; do wait_for 60 "$hub has the event" shows $hub 5CG800599X stocked; done
 records_during 3 export events --lot L-1
 assert_json "length == $DEVICES + 1 and any(.author == \"beta\")" jq -s . "$WORK/result"
