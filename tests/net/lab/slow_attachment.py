@@ -77,7 +77,8 @@ def both_directions():
     transfer(pont, lac, MB, 'download')
     lac.line.shape(**dict(SLOW, kbit=64))
     transfer(lac, pont, MB // 4, 'upload at 64 kbit/s')
-    printed = on_terminal(lac, 'attach', '--fetch', share(pont, lac, MB // 10), 'pont')
+    # After a lost packet, several pieces arrive at once, so the file must have many.
+    printed = on_terminal(lac, 'attach', '--fetch', share(pont, lac, MB // 4), 'pont')
     expect(len(set(re.findall(r'(\d+)%', printed))) > 3 and 'now on this node' in printed,
            'a terminal shows the progress', printed)
 
