@@ -24,6 +24,7 @@ network() {
 	make_authority
 	"${START_HUB:-start_hubs}" hub
 	for name; do make_node workshop "$name" --commune 31555; start "$name"; done
+	for name; do joined "$name"; done
 	WORKSHOPS=("$@")
 }
 

@@ -16,6 +16,7 @@ for name in alpha beta; do
 	keep_all_logs "$name"
 	start "$name"
 done
+joined alpha
 enter_web alpha
 # what a form of the page sends beside what is typed
 hidden() { curl -s -b "$WORK/jar" "$site/" | sed -n 's/.*name="form" value="\([^"]*\)".*/\1/p'; }

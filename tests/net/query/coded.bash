@@ -14,6 +14,7 @@ start_workshops() {
 		start "$name"
 	done
 	for name; do
+		joined "$name"
 		wait_for 20 "$name asks the hubs" grep -q 'only the logs that concern' "$WORK/$name/tracd.log"
 	done
 }

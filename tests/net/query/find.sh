@@ -25,6 +25,7 @@ make_node workshop alpha
 start alpha
 make_node workshop beta
 start beta
+joined alpha
 
 say "beginnings and look-alikes, before the index is written and after"
 record alpha --kind received serial=5CD1230XYZ origin=external donor_type=company \

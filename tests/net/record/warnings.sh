@@ -17,6 +17,7 @@ for name in alpha beta; do
 	make_node workshop "$name" --commune 31555
 	start "$name"
 done
+joined alpha
 start_api alpha
 token=$(new_token alpha erp write)
 SALE=(maker=HP mode=market_sale price_cents=9000 recipient_type=public_body public=everyone

@@ -23,6 +23,7 @@ for name in alpha beta; do
 	make_node workshop $name --commune 31555
 	start $name
 done
+joined alpha
 ready alpha laptop 5CG2000AAA
 request=$(ask alpha 'person=Léa Roux' device_type=laptop public=low_income "date=$(days_ago 30)")
 exits 0 give alpha 5CG2000AAA final_user "need=$request" "date=$(days_ago 20)"
