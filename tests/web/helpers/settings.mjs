@@ -14,7 +14,7 @@ export const tab = (p, name) => p.page.locator(".tabs").getByRole("link", { name
 // Presses a button that starts a task, and waits for the words of its result.
 export async function run(p, name, result) {
 	const started = p.page.waitForRequest(request => request.url().includes("/task/"))
-	await p.page.evaluate(() => document.querySelector("main").classList.add("before"))
+	await button(p, name).evaluate(() => document.querySelector("main").classList.add("before"))
 	await button(p, name).click()
 	await started
 	await p.page.locator("main:not(.before) .note").first().waitFor()
