@@ -5,7 +5,6 @@
 set -euo pipefail
 job=$1 file=$(realpath "$2")
 cd "$(dirname "$0")/../.."
-# shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
 # records PREFIX COUNT: records that many events

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Every network test must state a valid area and cost, and be in the directory of that area.
-# Otherwise tests/pick.py would omit the test, or run it with the wrong build.
+# Otherwise tests/pick.py would omit the test, or run it with the wrong build. All tests also have
+# the same opening line.
 # usage: areas.sh [ROOT]
 here=$(cd "$(dirname "$0")" && pwd)
 . "$(dirname "$0")/lib.sh"
@@ -10,6 +11,8 @@ table=tests/areas.tsv
 areas=$(grep -v '^#' $table | cut -f 1)
 # The only scripts below tests/net that are not tests
 helpers='^tests/net/(lib|api_lib)\.sh$'
+# shellcheck disable=SC2016  # the line is compared as it is
+opening='. "$(dirname "$0")/../begin.bash"'
 network_cost='^(light|heavy|waiting|long)( quick| short)?( sanitized)?( split)?$'
 program_cost='^/\* cost: (light|heavy|waiting|long)( short)?( unsanitized)? \*/$'
 
@@ -29,6 +32,8 @@ while read -r test; do
 	fi
 	[[ $(header cost "$test") =~ $network_cost ]] ||
 		tell "$test" "the opening comment needs one line '# cost:' that matches $network_cost"
+	[ "$(grep -vm 1 '^#' "$test")" = "$opening" ] ||
+		tell "$test" "the first command must be: $opening"
 	[[ ${test##*/} =~ ^[a-z][a-z0-9-]*\.sh$ && ! ${test##*/} =~ ^t[0-9] ]] ||
 		tell "$test" "name it after its behaviour, in lower case and without a number"
 done < <(files_named '*.sh' | grep '^tests/net/' | grep -vE "$helpers")

@@ -5,22 +5,19 @@
 . "$(dirname "$0")/lib.sh"
 
 lib=tests/net/lib.sh
-exempt=tests/check/redefined-exempt.txt
-[ -f $exempt ] || { tell $exempt "the list of exempt tests is missing"; exit 1; }
 helpers=$(sed -En 's/^([a-z0-9_]+)\(\).*/\1/p' $lib | paste -sd '|')
 [ "$helpers" ] || { tell $lib "no function found"; exit 1; }
 definition="^\s*(function\s+($helpers)\b|($helpers)\s*\(\))"
 
-# Lists the scripts that source lib.sh, and the files that network tests source after it.
+# Lists the network tests, the files that they source, and the other scripts that source lib.sh.
 list_users() {
 	files_named '*.sh' '*.bash' | xargs grep -lE "^\s*(\.|source) .*$lib"
-	files_named '*.bash' '*_lib.sh' | grep '^tests/net/'
+	files_named '*.sh' '*.bash' | grep '^tests/net/' | grep -vxF $lib
 }
 
 while IFS=: read -r file line text; do
 	name=${text#*function[[:space:]]}
 	name=${name//[^a-z0-9_]/}
-	grep -qxF "$file $name" $exempt ||
-		tell "$file:$line" "$name() is a helper of $lib: use it, or choose another name"
+	tell "$file:$line" "$name() is a helper of $lib: use it, or choose another name"
 done < <(list_users | sort -u | xargs -r grep -nHoE "$definition")
 verdict

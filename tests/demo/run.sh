@@ -14,7 +14,6 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 BUILD=${1:-${BUILD:-build}} NETWORK=demo.example
-# shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 unset LANGUAGE
 export COLUMNS=96

@@ -1,11 +1,11 @@
 // The public pages in Chromium: nothing is wider than the window, axe-core finds nothing that shuts
 // people out, and the downloads are a few presses of Tab away.
-// ADDRESS: of the pages; NPM: where axe-core and playwright-core are; KEEP: a folder for pictures
+// ADDRESS: of the pages; NPM: where axe-core and playwright-core are; PICTURES: a folder for pictures
 import { createRequire } from "node:module"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 
-const { NPM, ADDRESS, KEEP, PATHS } = process.env
+const { NPM, ADDRESS, PICTURES, PATHS } = process.env
 const need = createRequire(join(NPM, "node_modules", "x"))
 const axe = readFileSync(need.resolve("axe-core/axe.min.js"), "utf8")
 const paths = PATHS ? PATHS.split(" ") : ["/", "/?period=2026&department=31", "/d/", "/d/K7QX3M9TC",
@@ -40,8 +40,8 @@ async function look(path) {
 		await fits(page, width, path, "")
 		if (width === 320)
 			wrong.push(...await barriers(page, path))
-		if (KEEP)
-			await page.screenshot({ path: join(KEEP, `${width}${path.replaceAll(/\W+/g, "-")}.png`), fullPage: true })
+		if (PICTURES)
+			await page.screenshot({ path: join(PICTURES, `${width}${path.replaceAll(/\W+/g, "-")}.png`), fullPage: true })
 		const style = await page.addStyleTag({ content: width > 1000 ? large : spaced })
 		await fits(page, width, path, ", with larger or wider letters")
 		await style.evaluate(it => it.remove())

@@ -4,7 +4,6 @@
 # usage: OLD=FOLDER BUILD=build tests/lib/same.sh [VERB]     FOLDER: bin/ and locale/ of before
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 export TZ=Europe/Paris
 

@@ -9,7 +9,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 BUILD=${1:-build}
 file=$2
-# shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 confirming foreign_disk
 need_built loops/loop

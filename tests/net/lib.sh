@@ -9,7 +9,6 @@
 # correct test still passes. In trac status, "links" includes connections whose hello message has
 # not arrived; "nodes" does not.
 
-# shellcheck source=tests/environment.bash
 . tests/environment.bash
 
 BUILD=${BUILD:-build}
@@ -26,6 +25,7 @@ TODAY=$BIN
 exec {IN_USE}>"$WORK/.in-use"
 flock "$IN_USE"
 KEEP=${KEEP:-}
+TEST_ARGUMENTS=("$@")
 NETWORK=${NETWORK:-fne.example}
 PIDS=()
 declare -A IS_NEW=() CLOCK=()
@@ -129,8 +129,8 @@ claim_ports() {
 	fail "ports 20000 to 29999 are all claimed"
 }
 
-# need_released: sets $RELEASED to the programs of 1.6.0, for a test of a mixed network. Skips the
-# rest of the test in a clone without the history, and fails it if that version does not build.
+# need_released: sets $RELEASED to the programs of the last release, for a test of a mixed network.
+# Skips the rest of the test in a clone without the history, and fails it if the build fails.
 need_released() {
 	local status=0
 	# shellcheck disable=SC2034
@@ -357,6 +357,16 @@ open_programs() {
 	BIN=$WORK/bin
 }
 
+# enter_namespaces OPTION...: restarts the test under unshare with these options, or skips it if
+# this user may not create such namespaces. Call it before the test starts a process.
+enter_namespaces() {
+	local script
+	script=$(readlink /proc/$$/fd/255)
+	[ "${IN_NAMESPACES:-}" != "$script" ] || return 0
+	unshare "$@" true 2>/dev/null || { say "not possible: unshare $* is not permitted"; exit 0; }
+	rm -r "$WORK"
+	IN_NAMESPACES=$script exec unshare "$@" "$BASH" "$script" "${TEST_ARGUMENTS[@]}"
+}
 # may_be_apart: whether nodes can run without a network here: start NAME unshare -rn
 may_be_apart() {
 	unshare -rn true 2>/dev/null && return

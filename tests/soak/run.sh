@@ -7,7 +7,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 BUILD=$1
 minutes=${2:-20}
-# shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 need_built soak/faulty.so
 

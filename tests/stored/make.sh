@@ -6,7 +6,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 # The data must be older than the start of the test that opens it.
 EARLIER_S=3600
-# shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
 
 [ $# = 2 ] || { echo "usage: $0 NAME VERSION" >&2; exit 64; }

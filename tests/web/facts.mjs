@@ -41,7 +41,7 @@ for (const width of [390, 1366]) {
 }
 await p.look("facts")
 const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Exporter" }).click()])
-const saved = join(process.env.KEEP || process.env.TMPDIR, "facts.csv")
+const saved = join(process.env.PICTURES || process.env.TMPDIR, "facts.csv")
 await file.saveAs(saved)
 const [titles, ...rows] = readFileSync(saved, "utf8").trim().split("\r\n").map(line => line.slice(1, -1).split('";"'))
 const cells = ["Grade", "Mémoire (Go)", "Disque (Go)", "Arrivé le"].map(title => rows[0][titles.indexOf(title)])

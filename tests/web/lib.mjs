@@ -6,7 +6,7 @@
 //	await p.menu("Importer")              follows an entry of the menu, at any width
 //	await p.type("Mairie")                as people do, who are slower
 //	await p.look("scan")                  axe-core, at the widths of a desk and of telephones, and
-//	                                      pictures in $KEEP if that is set
+//	                                      pictures in $PICTURES if that is set
 //	check(condition, "what is wrong")
 //	record({ kind: "received", serial: ... }, ...)      events, as trac record - reads them
 //	nwipeLog({ Z2A0001: " Erased " })     what a tool writes
@@ -15,7 +15,7 @@ import { createRequire } from "node:module"
 import { readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 
-const { NPM, ADDRESS, BROWSER, KEEP } = process.env
+const { NPM, ADDRESS, BROWSER, PICTURES } = process.env
 const need = createRequire(join(NPM, "node_modules", "x"))
 const { chromium } = need("playwright-core")
 const axe = readFileSync(need.resolve("axe-core/axe.min.js"), "utf8")
@@ -145,8 +145,8 @@ export async function person({ address = ADDRESS, home = "/", lang = "fr", phone
 				await page.setViewportSize({ width, height: before.height })
 				const over = await tooWide(page)
 				check(!over, `${name}: ${over}`)
-				if (KEEP)
-					await page.screenshot({ path: join(KEEP, `${name}-${width}.png`), fullPage: true })
+				if (PICTURES)
+					await page.screenshot({ path: join(PICTURES, `${name}-${width}.png`), fullPage: true })
 			}
 			await page.setViewportSize(before)
 			if (!await page.evaluate(() => window.axe?.version))      // pages of the bench replace each other in place
@@ -155,8 +155,8 @@ export async function person({ address = ADDRESS, home = "/", lang = "fr", phone
 			check(found.passes.length > 5, `${name}: axe-core did not look`)
 			if (dark) {                       // only the colours differ
 				await page.emulateMedia({ colorScheme: "dark" })
-				if (KEEP)
-					await page.screenshot({ path: join(KEEP, `${name}-dark.png`) })
+				if (PICTURES)
+					await page.screenshot({ path: join(PICTURES, `${name}-dark.png`) })
 				found.violations.push(...(await page.evaluate(() =>
 					window.axe.run({ runOnly: ["color-contrast", "link-in-text-block"] }))).violations)
 				await page.emulateMedia({ colorScheme: "light" })

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { check, person } from "./lib.mjs"
 
-const { HOME_DIR, KEEP, TRAC } = process.env
+const { HOME_DIR, PICTURES, TRAC } = process.env
 const trac = (...words) => execFileSync(TRAC, ["--home", HOME_DIR, ...words], { encoding: "utf8" })
 const record = (kind, ...fields) => trac("record", "--quiet", "--kind", kind, ...fields)
 
@@ -19,8 +19,8 @@ async function file(link, name) {
 	const answer = await page.request.get(p.site + href)
 	const bytes = await answer.body()
 	check(answer.ok() && bytes.subarray(0, 4).toString() === "%PDF", `${name}: no PDF came`)
-	if (KEEP)
-		writeFileSync(join(KEEP, `${name}.pdf`), bytes)
+	if (PICTURES)
+		writeFileSync(join(PICTURES, `${name}.pdf`), bytes)
 	await p.look(`print-${name}`)
 	return bytes
 }

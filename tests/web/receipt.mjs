@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs"
 import { actions, day, plain, trac } from "./helpers/actions.mjs"
 import { check, person, record } from "./lib.mjs"
 
-const { KEEP, TMPDIR, TRAC } = process.env
+const { PICTURES, TMPDIR, TRAC } = process.env
 const run = (program, ...words) => execFileSync(program, words, { encoding: "utf8", stdio: "pipe" })
 const beta = (...words) => run(TRAC, "--home", `${TMPDIR}/beta`, ...words)
 const p = await person(), { page } = p, a = actions(p)
@@ -20,7 +20,7 @@ async function eventually(step) {
 
 // Goes from the green bar to the PDF. Returns its path, its text, and the link in its QR code.
 async function makeReceipt(name, proposal) {
-	const file = `${KEEP || TMPDIR}/${name}`, pdf = `${file}.pdf`
+	const file = `${PICTURES || TMPDIR}/${name}`, pdf = `${file}.pdf`
 	await page.locator("#said").getByRole("link", { name: "Récépissé…" }).click()
 	await p.sees(proposal)
 	await p.look(`${name}-form`)

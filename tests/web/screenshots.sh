@@ -31,7 +31,7 @@ take_demo() {
 	node tests/demo/screenshots.mjs "$demo/addresses" "$taken/guide"
 }
 
-[ "$part" = demo ] || KEEP=$taken tests/net/web/chromium.sh day
+[ "$part" = demo ] || PICTURES=$taken tests/net/web/chromium.sh day
 [ "$part" = guide ] || take_demo
 for picture in "$taken"/guide/*/*.png; do
 	name=${picture#"$taken"/guide/}

@@ -38,7 +38,8 @@ await page.locator("form.next [type=checkbox]").evaluate(it => { it.required = f
 await run(p, "Sauvegarder", "celui d'un donateur")
 await page.locator("form.next").getByText("est un disque de l'atelier").click()
 await run(p, "Sauvegarder", "La sauvegarde est sur la clé USB")
-inside(`umount /media/root/SSD; cd /sys/class/block; mkdir -p card/mmcblk0p1 card/device dm-0/slaves/mmcblk0p1
+inside(`umount /media/root/SSD; cd /sys/class/block; mkdir -p card/mmcblk0p1 card/device dm-0/slaves
+	echo 1 >card/mmcblk0p1/partition; ln -s ../../card/mmcblk0p1 dm-0/slaves
 	ln -s card/mmcblk0p1 .; echo SD >card/device/type; mount -t tmpfs /dev/dm-0 /media/root/SSD`)
 await p.go("/backup")
 await p.sees("Clé USB « SSD »")

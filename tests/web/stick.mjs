@@ -8,6 +8,7 @@ const inside = (script, ...words) => execFileSync("nsenter", ["--preserve-creden
 	"sh", "-ec", script, "-", ...words], { encoding: "utf8" })
 // removable: what the kernel says of its disk
 const plug = (folder, removable) => inside(`mkdir -p "$1" /sys/class/block/disk$2/sdz$2
+	echo 1 >/sys/class/block/disk$2/sdz$2/partition
 	ln -sf disk$2/sdz$2 /sys/class/block; echo $2 >/sys/class/block/disk$2/removable
 	mount -t tmpfs /dev/sdz$2 "$1"`, folder, removable)
 const atHub = () => JSON.parse(inside(`"$1" --home "$2" sync --json "$3"`, TRAC, HUB_DIR, stick))

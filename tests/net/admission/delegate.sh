@@ -4,24 +4,8 @@
 # region, within its daily limit and while the delegation lasts.
 # area: admission
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
-refused() {
-	local word=$1
-	shift
-	if "$@" >"$WORK/out" 2>"$WORK/err"; then fail "not refused: $*"; fi
-	grep -q -- "$word" "$WORK/err" || fail "$* says: $(cat "$WORK/err")"
-}
-# says WORDS COMMAND...: the command must succeed and print the words
-says() {
-	local word=$1
-	shift
-	"$@" >"$WORK/out" 2>"$WORK/err" || fail "refused: $*: $(cat "$WORK/err")"
-	grep -q -- "$word" "$WORK/out" || fail "$* says: $(cat "$WORK/out")"
-}
 alerts() { grep -q -- "$2" <(trac "$1" status --json); }
 calm() { ! alerts "$@"; }
 listed() { grep -q "\"name\": *\"$2\"" <(trac "$1" members --json); }
@@ -46,7 +30,7 @@ start nancy
 for name in alpha beta gamma delta eve; do ask_of $name 57463; done
 ask_of paris 75056
 for hub in metz nancy; do
-	refused "may admit members" trac $hub member admit "$WORK/alpha.request"
+	refused 77 "may admit members" trac $hub member admit "$WORK/alpha.request"
 	trac authority member delegate $hub 44 >/dev/null
 done
 heard() { grep -q admitted <(trac "$1" member admit "$WORK/alpha.request"); }
@@ -70,16 +54,16 @@ grep -q "by nancy" <(trac authority members) || fail "it is not listed by whom b
 grep -q "region 44" <(trac lille members) || fail "the region of metz is not listed"
 
 # --- requests that a hub may not make ---
-refused "may admit members" trac metz member admit "$WORK/paris.request"
+refused 77 "may admit members" trac metz member admit "$WORK/paris.request"
 sed 's/^name gamma$/name other/' "$WORK/gamma.request" >"$WORK/forged"
-refused "not signed" trac metz member admit "$WORK/forged"
+refused 2 "not signed" trac metz member admit "$WORK/forged"
 sed 's/^network .*/network other.example/' "$WORK/gamma.request" >"$WORK/forged"
-refused "." trac metz member admit "$WORK/forged"
+refused 2 "trac: " trac metz member admit "$WORK/forged"
 trac alpha2 init workshop --authority "$VKEY" --name alpha --peer "$JOIN" --commune 57463 \
 	>/dev/null
 trac alpha2 member request -o "$WORK/alpha2.request" >/dev/null
-refused "already" trac metz member admit "$WORK/alpha2.request"
-refused "only the authority" trac alpha member admit "$WORK/gamma.request"
+refused 65 "already" trac metz member admit "$WORK/alpha2.request"
+refused 77 "only the authority" trac alpha member admit "$WORK/gamma.request"
 
 # --- the authority is offline: requests wait at the hub, even after kill -9 ---
 stop authority
@@ -87,7 +71,7 @@ says "is waiting for the authority" trac metz member admit "$WORK/gamma.request"
 says "is waiting for the authority" trac metz member admit "$WORK/delta.request"
 wait_for 20 "the operator sees it" alerts metz "admission of gamma waits"
 says "is withdrawn" trac metz member admit --withdraw delta
-refused "no admission" trac metz member admit --withdraw delta
+refused 1 "no admission" trac metz member admit --withdraw delta
 kill -9 "$(pid_of metz)"
 wait "$(pid_of metz)" 2>/dev/null || true
 start metz
@@ -106,7 +90,7 @@ start authority
 trac authority member delegate metz none >/dev/null
 start metz
 wait_for 40 "it is refused" alerts metz "admission of delta was refused: .*Send the request to the auth"
-refused "Send the request to the authority" trac metz member admit "$WORK/delta.request"
+refused 77 "Send the request to the authority" trac metz member admit "$WORK/delta.request"
 if listed authority delta; then fail "delta was admitted"; fi
 
 # --- during a succession the authority admits nobody: the hub must wait ---
@@ -132,7 +116,7 @@ for i in $(seq 62); do
 	ask_of "w$i" 57463
 	mv "$WORK/w$i.request" "$WORK/many"
 done
-refused "add --yes" trac nancy member admit "$WORK/many"
+refused 64 "add --yes" trac nancy member admit "$WORK/many"
 says "admitted: w62" trac nancy member admit --yes "$WORK/many"
 says "limit of 64 admissions in 24 hours" trac nancy member admit "$WORK/eve.request"
 alerts authority "admission requests from hub nancy" || fail "the authority's operator is not told"

@@ -4,10 +4,7 @@
 # affected.
 # area: admission
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 join() { # NAME MEMBER: a home NAME that calls itself so
 	trac "$1" init workshop --authority "$VKEY" --name "$2" --peer "$JOIN" --commune 31555 \

@@ -4,10 +4,7 @@
 # nobody was ever admitted, until its operator says so.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 warned() { trac "$1" status | grep -F -- "$2" >/dev/null; }
 level() { field_is "$1" members_size "$(field lille members_size)"; }

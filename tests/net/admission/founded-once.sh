@@ -4,10 +4,7 @@
 # admissions follow.
 # area: admission
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 well() { ! trac "$1" evidence --json | grep '"small"' >/dev/null; }
 level() { field_is "$1" members_size "$(field lille members_size)"; }

@@ -2,11 +2,7 @@
 # A hub is invited, and invites workshops of its region, also while the authority is offline.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/admission/invitations.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/admission/invitations.bash
 
 make_authority

@@ -2,11 +2,7 @@
 # Either side is killed at each write of a join. Repeating the command completes it.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/admission/invitations.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/admission/invitations.bash
 
 build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c

@@ -2,11 +2,7 @@
 # The key of an unused invitation allows one short request, and gives access to no log.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/admission/invitations.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/admission/invitations.bash
 
 make_authority

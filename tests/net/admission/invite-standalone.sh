@@ -3,13 +3,8 @@
 # leaves it working alone.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/admission/invitations.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/admission/invitations.bash
-# shellcheck source=tests/net/node/alone.bash
 . tests/net/node/alone.bash
 
 # works_alone: the workshop records a further device, and its own key verifies the certificate

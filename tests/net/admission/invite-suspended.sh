@@ -2,10 +2,7 @@
 # trac join continues after it was suspended while it awaited the reply, as by Ctrl-Z and fg.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 has_state() { grep -q "^State:.$2" "/proc/$1/status"; }
 awaits_reply() { pgrep -P "$1" -x tracd-net && has_state "$1" S; }

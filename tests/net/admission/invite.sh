@@ -2,11 +2,7 @@
 # A workshop joins with one line from the authority. The line works once, for seven days.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/admission/invitations.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/admission/invitations.bash
 
 make_authority

@@ -3,11 +3,7 @@
 # certificate that anyone can verify.
 # area: admission
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/bench/members.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/bench/members.sh
 need_built bench/many
 MEMBERS_MAX=4096 LAST=w4093 serial=5CG8123ABC

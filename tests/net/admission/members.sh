@@ -4,22 +4,13 @@
 # replace the authority's key.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 key_of() {
 	trac "$1" members --json | tr -d ' \n' |
 		sed "s/.*\"name\":\"$2\"[^}]*\"sign_key\":\"\([0-9a-f]*\)\".*/\1/"
 }
 proved() { grep -q '"proved"' <(trac "$1" show "$2" --json); }
-refused() {
-	local word=$1
-	shift
-	if "$@" >"$WORK/out" 2>"$WORK/err"; then fail "not refused: $*"; fi
-	grep -q -- "$word" "$WORK/err" || fail "$* says: $(cat "$WORK/err")"
-}
 
 make_authority
 next_port
@@ -46,8 +37,8 @@ grep 'Make a backup now' "$WORK/advice" >/dev/null || fail "the member is not to
 receive alpha SERIAL0002
 [ "$(field lille entries)" = 1 ] || fail "published while the next keys wait"
 sed 's/^from 1$/from 0/' "$WORK/rotation" >"$WORK/forged"
-refused signature trac authority member rotate --yes "$WORK/forged"
-refused "only the authority" trac lille member rotate --yes "$WORK/rotation"
+refused 2 signature trac authority member rotate --yes "$WORK/forged"
+refused 77 "only the authority" trac lille member rotate --yes "$WORK/rotation"
 trac authority member rotate --yes "$WORK/rotation" | grep -F "$key" >/dev/null ||
 	fail "the authority is not shown the key"
 wait_for 20 "alpha publishes with its new key" field_is lille entries 2
@@ -58,7 +49,7 @@ wait_for 20 "alpha goes on" field_is lille entries 3
 for serial in SERIAL0001 SERIAL0002 SERIAL0003; do
 	wait_for 20 "$serial is proved" proved metz $serial
 done
-refused "already approved" trac authority member rotate --yes "$WORK/rotation"
+refused 65 "already approved" trac authority member rotate --yes "$WORK/rotation"
 stop alpha
 start alpha
 receive alpha SERIAL0004
@@ -81,13 +72,13 @@ trac beta init workshop --authority "$VKEY" --name beta --peer "$JOIN" --commune
 trac beta member request -o "$WORK/beta.request" >/dev/null
 trac gamma init workshop --authority "$VKEY" --name gamma --peer "$JOIN" --commune 75056 >/dev/null
 trac gamma member request -o "$WORK/gamma.request" >/dev/null
-refused "may admit members" trac metz member petition "$WORK/beta.request"
+refused 77 "may admit members" trac metz member petition "$WORK/beta.request"
 trac authority member delegate metz 44 >/dev/null
 delegated() { trac metz member petition "$WORK/beta.request" -o "$WORK/petition"; }
 wait_for 20 "metz has its region" delegated
-refused "may admit members" trac metz member petition "$WORK/gamma.request"
+refused 77 "may admit members" trac metz member petition "$WORK/gamma.request"
 sed 's/^name beta$/name delta/' "$WORK/petition" >"$WORK/forged"
-refused "not signed by the key of hub" trac authority member admit "$WORK/forged"
+refused 2 "not signed by the key of hub" trac authority member admit "$WORK/forged"
 trac authority member admit "$WORK/petition" >/dev/null
 start beta
 receive beta SERIAL0006
@@ -115,15 +106,15 @@ told() { grep -q "has been revoked" <(trac alpha status --json); }
 wait_for 5 "alpha's operator learns why" told
 proved lille SERIAL0005 || fail "an entry of a retired workshop is no longer proved"
 wait_for 20 "it lives on at its peers" proved beta SERIAL0001
-refused "outside the regions" trac authority member admit "$WORK/petition"
+refused 77 "outside the regions" trac authority member admit "$WORK/petition"
 
 # --- the guardians replace the authority's key ---
-refused "not a valid network name" "$BIN/trac" guardian init "$NETWORK/" "$WORK/guardian1"
+refused 64 "not a valid network name" "$BIN/trac" guardian init "$NETWORK/" "$WORK/guardian1"
 for i in 1 2 3; do
 	"$BIN/trac" guardian init "$NETWORK" "$WORK/guardian$i" >"$WORK/guardian$i.vkey"
 done
-refused "not a succession" trac authority member succeed "$WORK/rotation"
-refused "no guardians" trac authority member succession -o "$WORK/succession"
+refused 65 "not a succession" trac authority member succeed "$WORK/rotation"
+refused 77 "no guardians" trac authority member succession -o "$WORK/succession"
 [ ! -e "$WORK/authority/keys/sign.key.next" ] || fail "a key was made that nobody can approve"
 # beta goes offline now, when it knows only the first choice of guardians
 trac authority guardian name 1 "$(cat "$WORK/guardian2.vkey")" >/dev/null
@@ -139,7 +130,7 @@ for word in "$NETWORK" "entry $(field authority members_size)" \
 	"$(sed -n 's/^sign-key //p' "$WORK/succession")"; do
 	grep -F -- "$word" "$WORK/out" >/dev/null || fail "the guardian is not shown $word"
 done
-refused "1 of the 2" trac authority member succeed "$WORK/succession"
+refused 2 "1 of the 2" trac authority member succeed "$WORK/succession"
 "$BIN/trac" guardian sign --yes "$WORK/succession" --key "$WORK/guardian3" >/dev/null
 before=$(key_of lille authority)
 trac authority member succeed "$WORK/succession" >/dev/null
@@ -164,7 +155,7 @@ rm "$WORK/gamma"/keys/*.next
 trac gamma reload >/dev/null
 receive gamma SERIAL0010
 wait_for 20 "gamma publishes on with its old key" field_is authority entries 10
-refused "is outdated: it says that the old key" trac authority member rotate --yes "$WORK/stale"
+refused 77 "is outdated: it says that the old key" trac authority member rotate --yes "$WORK/stale"
 
 # --- kill -9 between the request and the new keys, and while they are put in place ---
 trac gamma member rotate -o "$WORK/rotation" >/dev/null

@@ -2,11 +2,7 @@
 # The authority refuses a hub's request to admit a workshop outside its region, or another hub.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/lib/member.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/lib/member.bash
 
 # applicant ROLE NAME OPTION...: writes its admission request to $WORK/NAME.request

@@ -3,10 +3,7 @@
 # of trac record. The events count once it is admitted.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 trac lac init workshop --authority "$VKEY" --name lac --peer "$JOIN" --commune 31555 >/dev/null

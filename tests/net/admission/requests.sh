@@ -2,10 +2,7 @@
 # Request files and join lines are accepted as e-mail delivers them, and keys can be compared.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # admit ANSWER FILE: runs trac member admit in a terminal
 admit() {

@@ -2,10 +2,7 @@
 # An authority that is restored while its next key awaits the guardians completes the succession.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 sealed=(--passphrase-file "$WORK/passphrase")
 echo 'correct horse battery staple' >"$WORK/passphrase"
 

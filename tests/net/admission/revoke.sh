@@ -3,10 +3,7 @@
 # spread. Its earlier events stay proved, and figures count only valid events.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 
 make_authority

@@ -3,13 +3,8 @@
 # the application, a connection to the API, a stream and the dialogue, which all began before it.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
-# shellcheck source=tests/bench/members.sh
 . tests/bench/members.sh
 confirming revoked_recipient
 need_built bench/many

@@ -4,10 +4,7 @@
 # every node, and signatures with the old key cannot freeze it again.
 # area: admission
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 forked() { trac "$1" evidence --json | grep '/members' >/dev/null; }
 well() { ! forked "$1"; }

@@ -2,20 +2,10 @@
 # Tokens, scopes and TLS, with curl. The test runs in a network namespace of its own.
 # area: api
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-if [ -z "${IS_APART:-}" ] && unshare -n true 2>/dev/null; then
-	IS_APART=1 exec unshare -n "tests/net/api/${0##*/}"
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --net
 . tests/net/api_lib.sh
 
-if [ -z "${IS_APART:-}" ]; then
-	say "not possible: only root can make the network namespace and change users"
-	exit 0
-fi
 ip link set lo up
 ip address add 192.0.2.1/32 dev lo
 open_programs

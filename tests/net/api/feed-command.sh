@@ -2,11 +2,7 @@
 # trac export events --after prints the same feed as the API.
 # area: api
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

@@ -2,11 +2,7 @@
 # The feed delivers every event once it is stored, also a late one and after a restore.
 # area: api
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 
 # feed_has CURSOR REFERENCES: whether the feed has exactly these events, one page for each

@@ -2,11 +2,7 @@
 # The commands and the Python program of doc/api.md work as they are printed.
 # area: api
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 
 # blocks LANGUAGE FROM TO: prints the code blocks between two headings
@@ -22,17 +18,15 @@ cp tests/vectors/bench/erasure/nwipe033-sda-dodshort.log "$WORK/shell/nwipe.log"
 blocks sh '## Quick start' '## Limits' |
 	sed "s/8440/$PORT/; s,/var/lib/tracd,$WORK/alpha,; s/sudo //" >"$WORK/steps"
 
-# These two stand in for systemd and for the installed trac.
+# This stands in for systemd.
 systemctl() {
 	[ "$*" = "enable --now tracd-api" ] || fail "systemctl $*"
 	start_api alpha --quiet
 }
-of_library=$(declare -f trac)
-trac() { "$BIN/trac" --home "$WORK/alpha" "$@"; }
 cd "$WORK/shell"
+sed -i 's/\btrac /trac alpha /' "$WORK/steps"
 # shellcheck disable=SC1091
 . "$WORK/steps" >"$WORK/printed"
-eval "$of_library"
 for text in '"reference":"alpha/0"' '"state": "received"' '"repeated":1' '"kind": "received"' \
 	'"reference":"alpha/1"' '{"code":"not_arrived","nearest":["5CG8123ABC"]}'; do
 	grep -qF "$text" "$WORK/printed" || fail "no $text in: $(cat "$WORK/printed")"

@@ -2,11 +2,7 @@
 # No response of the API contains a private name, a note, a buyer or a household.
 # area: api
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 
 make_authority

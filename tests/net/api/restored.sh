@@ -2,13 +2,8 @@
 # After a restore that loses events, an ERP is told, and its old references cancel nothing.
 # area: api
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
 . tests/net/backup/workshop.bash
 
 post() { curl_answers "$1" POST /events "${auth[@]}" --json "$2"; }

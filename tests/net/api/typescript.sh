@@ -2,11 +2,7 @@
 # A client that openapi-typescript generates keeps its types, and accepts the manual's first event.
 # area: api
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 
 # openapi-typescript does not work with later versions of TypeScript.

@@ -3,10 +3,7 @@
 # only to members that may have them.
 # area: attachments
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 may_be_apart || exit 0
 STICK=$WORK/stick

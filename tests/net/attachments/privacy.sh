@@ -4,19 +4,9 @@
 # members chosen by their owner, encrypted so that hubs cannot read them.
 # area: attachments
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received not_arrived already_gone foreign_asset_tag repeated
 
-# refused WORDS COMMAND...: the command must fail and print the words
-refused() {
-	local words=$1
-	shift
-	if "$@" >"$WORK/out" 2>&1; then fail "accepted: $*"; fi
-	grep -q -- "$words" "$WORK/out" || fail "\"$words\" not said: $(cat "$WORK/out")"
-}
 given() {
 	trac alpha record --kind made_available serial=5CG8301XYZ maker=HP mode=donation \
 		recipient_type=final_user public=low_income department=31 "$@"
@@ -32,8 +22,8 @@ make_node workshop alpha --commune 31555 --peer "$hub"
 make_node workshop beta --commune 59350 --peer "$hub"
 make_node workshop gamma --commune 59350 --peer "$hub"
 for name in alpha beta gamma; do start "$name"; done
-knows_all() { [ "$(trac "$1" members --json | grep -c '"name"')" = 5 ]; }
-for name in alpha beta gamma; do wait_for 20 "$name knows all" knows_all "$name"; done
+knows_members() { [ "$(trac "$1" members --json | grep -c '"name"')" = 5 ]; }
+for name in alpha beta gamma; do wait_for 20 "$name knows all" knows_members "$name"; done
 
 say "a name is recorded as a code, and a title has no telephone number"
 audited=(--kind audited serial=5CG8301XYZ maker=HP decision=reuse)
@@ -42,12 +32,12 @@ named() {
 	trac "delta-$1" init workshop --authority "$VKEY" --name "delta-$1" --peer "$JOIN" \
 		--title "$2"
 }
-refused "telephone" named b "Atelier du Lac 05 61 00 00 00"
+refused 65 "telephone" named b "Atelier du Lac 05 61 00 00 00"
 named c "Atelier Été & Réemploi" >/dev/null
 # also if the settings were edited by hand
 sed -i 's/^title.*/title = "Lac 05 61 00 00 00"/' "$WORK/delta-c/tracd.conf"
 trac delta-c member request -o "$WORK/delta-c/request" --quiet
-refused "telephone" trac authority member admit "$WORK/delta-c/request"
+refused 65 "telephone" trac authority member admit "$WORK/delta-c/request"
 
 say "a beneficiary is a commitment, other at each event"
 given beneficiary=new >"$WORK/new"
@@ -60,13 +50,13 @@ trac alpha beneficiary "$token" >"$WORK/tied"
 alpha/2" ] || fail "tied to the token: $(cat "$WORK/tied")"
 trac alpha beneficiary "$token" --json | sed -n 's/.*"commitment": "\(.*\)"/\1/p' >"$WORK/commitments"
 [ "$(sort -u "$WORK/commitments" | wc -l)" = 2 ] || fail "two events share a commitment"
-refused "only made_available and training_given" trac alpha record "${audited[@]}" beneficiary=new
-refused "token .* is unknown here" given beneficiary=00112233445566778899aabbccddeeff
+refused 65 "only made_available and training_given" trac alpha record "${audited[@]}" beneficiary=new
+refused 1 "is unknown here" given beneficiary=00112233445566778899aabbccddeeff
 [ "$(find "$WORK/alpha/private" -type f -perm 0600 | wc -l)" = 2 ] || fail "the keys: 0600"
 if grep -rqs "$token" "$WORK"/*/store "$WORK"/*/private "$WORK"/*/tracd.log; then
 	fail "the token stands on a disk"
 fi
-refused "this node did not generate" given \
+refused 65 "this node did not generate" given \
 	"commitment=$(printf 'Aline Durand' | sha256sum | cut -d' ' -f1)"
 
 say "it is the same again for an event that is sent again"
@@ -83,8 +73,8 @@ trac alpha forget "$token" >/dev/null
 [ -z "$(ls "$WORK/alpha/private")" ] || fail "keys are left"
 stop alpha
 start alpha
-refused "token .* is unknown here" trac alpha beneficiary "$token"
-refused "token .* is unknown here" trac alpha forget "$token"
+refused 1 "is unknown here" trac alpha beneficiary "$token"
+refused 1 "is unknown here" trac alpha forget "$token"
 wait_for 20 "beta holds the removal" field_is beta entries "$(field alpha own_size)"
 trac beta show 5CG8301XYZ --json --proof "$WORK/after" >"$WORK/show-after"
 # A hub may add cosignatures at any time, and attests each bundle anew. trac verify fails if the
@@ -107,31 +97,31 @@ grep -q "\"sha256\": \"$hash\"" <(trac alpha show 5CG8301XYZ --json) || fail "no
 	fail "attach says something else"
 trac alpha attach --get "$hash" "$WORK/back"
 cmp "$WORK/report.pdf" "$WORK/back"
-refused "empty" trac alpha attach /dev/null
-refused "nobody\|not a member" trac alpha attach --share "$hash" nobody
+refused 65 "empty" trac alpha attach /dev/null
+refused 1 "not a member" trac alpha attach --share "$hash" nobody
 [ "$(find "$WORK/alpha/attachments" -type f -perm 0600 | wc -l)" = 1 ] || fail "one file, 0600"
 
 say "who is not named is refused, and learns nothing"
 wait_for 20 "alpha reaches the hub" sh -c "'$BIN/trac' --home '$WORK/alpha' peers | grep -q lille"
-refused "does not share" trac beta attach --fetch "$hash" alpha --wait 20
+refused 77 "does not share" trac beta attach --fetch "$hash" alpha --wait 20
 other=$(printf 'no such file' | sha256sum | cut -d' ' -f1)
-refused "does not share" trac beta attach --fetch "$other" alpha --wait 20
+refused 77 "does not share" trac beta attach --fetch "$other" alpha --wait 20
 
 say "who is named gets it over the hub"
 trac alpha attach --quiet --share "$hash" beta
 trac beta attach --quiet --fetch "$hash" alpha --wait 30
 trac beta attach --get "$hash" "$WORK/fetched"
 cmp "$WORK/report.pdf" "$WORK/fetched"
-refused "does not share" trac gamma attach --fetch "$hash" alpha --wait 20
+refused 77 "does not share" trac gamma attach --fetch "$hash" alpha --wait 20
 if grep -rqs "$marker" "$WORK/lille" "$WORK/gamma"; then fail "the hub holds the plain text"; fi
 
 say "withdrawn is refused; absent is told"
 rm "$WORK/beta/attachments/$hash"
 trac alpha attach --quiet --withdraw "$hash" beta
-refused "does not share" trac beta attach --fetch "$hash" alpha --wait 20
+refused 77 "does not share" trac beta attach --fetch "$hash" alpha --wait 20
 stop alpha
-refused "not connected to any of this node's hubs" trac beta attach --fetch "$hash" alpha --wait 20
-refused "not a member" trac beta attach --fetch "$hash" nobody
+refused 77 "not connected to any of this node's hubs" trac beta attach --fetch "$hash" alpha --wait 20
+refused 1 "not a member" trac beta attach --fetch "$hash" nobody
 say "a sticker that may be a name leaves once somebody says that it is none"
 sticker=(--kind audited scope=21310555400017 decision=reuse)
 trac beta record --quiet "${sticker[@]}" asset_tag=NCHERIF

@@ -3,10 +3,7 @@
 # dismissed is gone, and no backup insists on it; old backups go by their age.
 # area: attachments
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha --commune 31555

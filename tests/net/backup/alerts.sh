@@ -2,19 +2,8 @@
 # A failed or old copy raises an alert, and so does one that lacks the current keys.
 # area: backup
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# runs where it may mount a disk
-if [ -z "${OWN_WORLD:-}" ]; then
-	own=(--mount)
-	[ "$(id -u)" = 0 ] || own+=(--user --map-root-user)
-	unshare "${own[@]}" true 2>/dev/null ||
-		{ echo "not possible: this machine gives no mount namespaces"; exit 0; }
-	OWN_WORLD=1 exec unshare "${own[@]}" bash tests/net/backup/alerts.sh
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --map-root-user --mount
 . tests/net/backup/workshop.bash
 
 # doctor_prints PATTERN: after tracd has run its checks

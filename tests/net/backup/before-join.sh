@@ -2,15 +2,8 @@
 # A backup from before trac join does not count, and a node restored from it can rejoin.
 # area: backup
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-if [ -z "${OWN_MOUNTS:-}" ]; then
-	unshare -rm true 2>/dev/null || { echo "not possible: no mount namespaces"; exit 0; }
-	OWN_MOUNTS=1 exec unshare -rm bash tests/net/backup/before-join.sh
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --map-root-user --mount
 . tests/net/backup/workshop.bash
 
 # The notes of a backup on another disk.

@@ -3,10 +3,7 @@
 # the oldest go as on a disk. What ssh refuses is said with what to do. A node comes back from it.
 # area: backup
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 [ -x /usr/sbin/sshd ] || { say "not possible: openssh-server is not installed"; exit 0; }
 # the other machine: an sshd of an ordinary user, with keys and folders of its own
@@ -56,8 +53,8 @@ copies_to() {
 	echo "backup_copy = \"$1\"" >>"$WORK/alpha/tracd.conf"
 }
 copy() { trac alpha backup --copy "$@" >"$WORK/out" 2>&1 || fail "$(cat "$WORK/out")"; }
-refused() {
-	if trac alpha backup --copy >"$WORK/out" 2>&1; then fail "not refused: $1"; fi
+copy_fails() {
+	if trac alpha backup --copy >"$WORK/out" 2>&1; then fail "not copy_fails: $1"; fi
 	grep -q "$1" "$WORK/out" || fail "no word of '$1': $(cat "$WORK/out")"
 	[ -z "$(find "$OTHER/space" -name '20*')" ] || fail "left: $(find "$OTHER/space")"
 }
@@ -72,30 +69,30 @@ receive alpha SERIAL0001
 say "each way in which ssh fails is said with what to do"
 place=ssh://$login@127.0.0.1:$AT$OTHER/space/saved
 copies_to "$place"
-refused 'is not known yet. Run trac .*backup --copy in a terminal'
+copy_fails 'is not known yet. Run trac .*backup --copy in a terminal'
 printf '[127.0.0.1]:%s %s\n' "$AT" "$(cut -d' ' -f1,2 "$SSH/key.pub")" >"$SSH/known"
-refused "SSH host key of .* has changed.*ssh-keygen -R \"\[127.0.0.1\]:$AT\""
+copy_fails "SSH host key of .* has changed.*ssh-keygen -R \"\[127.0.0.1\]:$AT\""
 sh -c "$(sed -n 's/.*run \(ssh-keygen -R "[^"]*"\),.*/\1/p' "$WORK/out") -f '$SSH/known'" >/dev/null 2>&1
-refused "is not known yet"
+copy_fails "is not known yet"
 in_terminal() {
 	{ wait_for 20 "ssh asks" grep -q 'continue connecting' "$WORK/typed"; echo yes; } |
 		script -qefc "'$BIN/trac' --home '$WORK/alpha' backup --copy" "$WORK/typed" >/dev/null
 }
 if in_terminal; then fail "a key that the other machine does not know lets in"; fi
-refused "does not accept an SSH key of this node. Run .*ssh-copy-id -p $AT $login@127.0.0.1"
+copy_fails "does not accept an SSH key of this node. Run .*ssh-copy-id -p $AT $login@127.0.0.1"
 cp "$SSH/key.pub" "$OTHER/keys"
 copies_to "$place/missing"
-refused "has no directory .*missing. Create it there"
+copy_fails "has no directory .*missing. Create it there"
 copies_to "ssh://$login@127.0.0.1:1/x"
-refused "Connection refused$"
+copy_fails "Connection refused$"
 copies_to "$login@nowhere.invalid:x"
-refused "cannot resolve the host name of .*nowhere.invalid"
+copy_fails "cannot resolve the host name of .*nowhere.invalid"
 copies_to "$place"
 chmod 500 "$OTHER/space/saved"
-refused "does not let this user write"
+copy_fails "does not let this user write"
 chmod 700 "$OTHER/space/saved"
 touch "$SSH/damage"
-refused "differs from the backup that was sent"
+copy_fails "differs from the backup that was sent"
 rm "$SSH/damage"
 
 say "a copy is sent, read back, and known to doctor; what was cut off goes"

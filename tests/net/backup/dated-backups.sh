@@ -4,10 +4,7 @@
 # incomplete backup. The newest one can be restored.
 # area: backup
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 record() {
@@ -16,13 +13,6 @@ record() {
 }
 SAVED=$WORK/saved
 back_up() { trac alpha backup "$SAVED" --keep "$1" "${@:2}" >"$WORK/out" || fail "$(cat "$WORK/out")"; }
-# refused WORDS COMMAND...: the command must fail and print the words
-refused() {
-	local words=$1
-	shift
-	if "$@" >"$WORK/out" 2>&1; then fail "not refused: $*"; fi
-	grep -q "$words" "$WORK/out" || fail "$*: $(cat "$WORK/out")"
-}
 names() { (cd "$SAVED" && printf '%s ' *); }
 # there NAME...: exactly these folders must exist
 there() { [ "$(names)" = "$* " ] || fail "there are $(names), not $*"; }
@@ -102,14 +92,14 @@ say "a full disk"
 mkdir "$WORK/tight"
 if mount -t tmpfs -o size=32k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
-	refused "No space left" trac alpha backup "$WORK/tight" --keep 3
-	refused "No space left" trac alpha backup "$WORK/tight/one"
+	refused 73 "No space left" trac alpha backup "$WORK/tight" --keep 3
+	refused 73 "No space left" trac alpha backup "$WORK/tight/one"
 	[ -z "$(find "$WORK/tight" -mindepth 1)" ] || fail "left: $(find "$WORK/tight")"
 else
 	say "not possible: a full disk needs root to mount one"
 fi
-refused "a number from 1" trac alpha backup "$SAVED" --keep 0
-refused "is the data directory of a node" trac alpha backup "$WORK/alpha" --keep 3
+refused 64 "a number from 1" trac alpha backup "$SAVED" --keep 0
+refused 77 "is the data directory of a node" trac alpha backup "$WORK/alpha" --keep 3
 
 say "the newest comes back"
 rm -r "$SAVED/2020-01-02"
@@ -139,14 +129,15 @@ if mount -t tmpfs -o size=64m,mode=700 none "$WORK/other" 2>/dev/null; then
 		chmod 755 "$WORK" "$WORK/other"
 		chown -R nobody "$WORK/alpha"
 		sed -i '/^backup_copy/s|"$|/copy"|' "$WORK/alpha/tracd.conf"
-		advised() { sh -c "$(sed -n 's/.*: \(install\|chown\) /\1 /p' "$WORK/out")"; }
-		refused 'copy does not exist, although its disk is mounted' trac alpha backup --copy
+		advised() { sh -c "$(sed -n 's/.*: \(install\|chown\) /\1 /p' "$WORK/err")"; }
+		refused 69 'copy does not exist, although its disk is mounted' \
+			trac alpha backup --copy
 		advised
 		trac alpha backup --copy >/dev/null
 		[ "$(stat -c %U "$WORK/other/copy/"20*)" = nobody ] || fail "the copy belongs to root"
 		rm -r "$WORK/other/copy"
 		mkdir "$WORK/other/copy"
-		refused 'is not writable by the user nobody' trac alpha backup --copy
+		refused 77 'is not writable by the user nobody' trac alpha backup --copy
 		advised
 	fi
 	trac alpha backup --copy >/dev/null

@@ -2,15 +2,8 @@
 # The nightly copy reaches a drive that a desktop has mounted for its user alone.
 # area: backup
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-if [ -z "${OWN_MOUNTS:-}" ]; then
-	{ [ "$UID" = 0 ] && unshare -m true 2>/dev/null; } ||
-		{ echo "not possible: only root can mount a drive"; exit 0; }
-	OWN_MOUNTS=1 exec unshare -m bash tests/net/backup/desktop-drive.sh
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --mount
 installed mkfs.exfat mount.exfat-fuse mkfs.ext4 || { say "missing: exfatprogs or exfat-fuse"; exit 0; }
 # LeakSanitizer must trace trac, which the kernel forbids after a change of user.
 ASAN_OPTIONS+=:detect_leaks=0

@@ -2,11 +2,7 @@
 # A backup that is killed at any step never passes for complete, and never costs a restore anything.
 # area: backup
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 installed strace || { say "missing: strace"; exit 0; }
 # LeakSanitizer cannot run in a process that strace is tracing.

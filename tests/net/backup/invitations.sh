@@ -3,11 +3,7 @@
 # backup of version 1.5.0, which contains the invitations.
 # area: backup
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/admission/invitations.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/admission/invitations.bash
 
 open_stored invitations 1.5.0

@@ -2,11 +2,7 @@
 # A backup with private data that the node has lost is kept, but erased data expires.
 # area: backup
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 
 DATABASE=$WORK/alpha/bench/private.db

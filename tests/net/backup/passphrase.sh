@@ -2,11 +2,7 @@
 # A passphrase opens the sealed keys however its accents are composed.
 # area: backup
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 
 open_stored passphrases 0.3.0

@@ -3,11 +3,7 @@
 # code is confirmed, an alert stays, and no backup that opens in another way is removed.
 # area: backup
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 
 CODE=(--passphrase-file "$WORK/code")

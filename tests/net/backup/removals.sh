@@ -2,13 +2,8 @@
 # What was revoked, erased or forgotten after a backup does not come back with that backup.
 # area: backup
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
 . tests/net/backup/workshop.bash
 
 # fill: records private data, and backs it up
@@ -53,7 +48,7 @@ check_removed() {
 	curl_answers 401 GET /devices --oauth2-bearer "$revoked"
 	curl_answers 200 GET /devices --oauth2-bearer "$kept"
 	stop_api
-	if private_sql alpha 'SELECT * FROM facts' | grep -Ei 'Kerbrat|Petit|Morvan'; then
+	if private_sql alpha 'SELECT * FROM removals' | grep -Ei 'Kerbrat|Petit|Morvan'; then
 		fail "the record of a removal has a name"
 	fi
 }

@@ -2,11 +2,7 @@
 # A workshop restored on a new machine has all its files, and answers as before.
 # area: backup
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 
 page() { curl -sfL -b "$WORK/jar" -c "$WORK/jar" -H "Origin: $site" "$site$1" "${@:2}"; }

@@ -2,10 +2,7 @@
 # trac backup works as process 1 of a second container, while tracd is process 1 of the first.
 # area: backup
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 apart=(unshare --map-root-user --pid --fork --kill-child=TERM)
 "${apart[@]}" true 2>/dev/null || { say "not possible: this machine gives no PID namespaces"; exit 0; }

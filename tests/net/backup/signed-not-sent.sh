@@ -4,10 +4,7 @@
 # workshop keeps waiting.
 # area: backup
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # Lets alpha sign SIZE entries, and resets the authority, as if the checkpoint had not been sent.
 sign_unsent() {

@@ -2,11 +2,7 @@
 # A backup with private data in text files is restored, and is replaced only if nothing is lost.
 # area: backup
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 
 open_stored text-backup 0.3.0

@@ -4,10 +4,7 @@
 # beneficiaries are is in none, as trac forget must be able to destroy that.
 # area: backup
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received not_arrived
 
 SAVED=$WORK/saved
@@ -16,13 +13,6 @@ printf 'four words for one test\n' >"$WORDS"
 printf 'four words of another one\n' >"$WORK/other-words"
 sealed=(--keys --passphrase-file "$WORDS")
 
-# refused WORDS COMMAND...: the command must fail and print the words
-refused() {
-	local words=$1
-	shift
-	if "$@" >"$WORK/out" 2>&1; then fail "not refused: $*"; fi
-	grep -q -- "$words" "$WORK/out" || fail "$*: $(cat "$WORK/out")"
-}
 # told WORDS COMMAND...: the command must succeed and print the words
 told() {
 	local words=$1
@@ -53,7 +43,7 @@ files=$(find "$WORK/alpha/attachments" -type f | wc -l)
 
 say "passphrases"
 printf 'short\n' >"$WORK/short"
-refused "fewer than 12" trac alpha backup "$SAVED" --keys --passphrase-file "$WORK/short"
+refused 65 "fewer than 12" trac alpha backup "$SAVED" --keys --passphrase-file "$WORK/short"
 [ ! -e "$SAVED" ] || fail "a refused backup leaves something behind"
 
 say "all of it is in a backup, an attachment once for all days"
@@ -76,16 +66,17 @@ sums "$SAVED" >"$WORK/was"
 told "attachments: $files, " trac alpha restore --check "$SAVED" --passphrase-file "$WORDS"
 grep -q "encrypted keys of the node: 4" "$WORK/out" || fail "$(cat "$WORK/out")"
 grep -q "waiting for review: $waiting" "$WORK/out" || fail "$(cat "$WORK/out")"
-refused "without a terminal" trac elsewhere restore --check "$SAVED" </dev/null
+refused 64 "without a terminal" trac elsewhere restore --check "$SAVED" </dev/null
 [ ! -e "$WORK/elsewhere" ] || fail "a rehearsal made a home"
-refused "passphrase is wrong" trac alpha restore --check "$SAVED" --passphrase-file "$WORK/other-words"
-refused "does not contain a backup" trac alpha restore --check "$WORK/alpha/keys"
+refused 2 "passphrase is wrong" trac alpha restore --check "$SAVED" --passphrase-file "$WORK/other-words"
+refused 1 "does not contain a backup" trac alpha restore --check "$WORK/alpha/keys"
 sums "$SAVED" | cmp - "$WORK/was" || fail "a rehearsal changed the backup"
 
 say "a damaged attachment is found, and mended by the next backup"
 cp -a "$last" "$WORK/rotten"
 truncate -s -1 "$WORK/rotten/attachments/$hash"
-refused "is damaged" trac alpha restore --check "$WORK/rotten"
+refused 2 "attachments are damaged" trac alpha restore --check "$WORK/rotten"
+grep -q "is damaged" "$WORK/out" || fail "the damaged file is not named: $(<"$WORK/out")"
 told "attachments: $files, " trac alpha backup "$WORK/rotten"
 exits 0 trac alpha restore --check "$WORK/rotten"
 
@@ -94,8 +85,9 @@ mkdir "$WORK/tight"
 size=$(stat -c %s "$last/backup.sealed")
 if mount -t tmpfs -o size=$((size / 1024 + 100))k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	trap 'umount -l "$WORK/tight"; cleanup' EXIT
-	refused "everything was saved except the attachments: .* No space left" trac alpha backup "$WORK/tight/saved"
-	refused "not a complete backup" trac alpha restore --check "$WORK/tight/saved"
+	refused 73 "everything was saved except the attachments" trac alpha backup "$WORK/tight/saved"
+	grep -q "No space left" "$WORK/err" || fail "$(<"$WORK/err")"
+	refused 2 "not a complete backup" trac alpha restore --check "$WORK/tight/saved"
 else
 	say "not possible: a small disk needs root to mount one"
 fi
@@ -103,7 +95,7 @@ fi
 say "the disk is lost: all comes back"
 stop alpha
 mv "$WORK/alpha" "$WORK/lost"
-refused "passphrase is wrong" trac alpha restore --from "$SAVED" --passphrase-file "$WORK/other-words"
+refused 2 "passphrase is wrong" trac alpha restore --from "$SAVED" --passphrase-file "$WORK/other-words"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
 told "To start the node, run: TRAC_HOME=" trac alpha restore --from "$SAVED" --passphrase-file "$WORDS"
 diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
@@ -112,7 +104,7 @@ diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
 start alpha
 trac alpha attach --get "$hash" "$WORK/back"
 cmp "$WORK/wipe.pdf" "$WORK/back" || fail "the attachment is another"
-refused "beneficiary token .* is unknown here" trac alpha beneficiary "$token"
+refused 1 "is unknown here" trac alpha beneficiary "$token"
 [ "$(waits)" = "$waiting" ] || fail "$(waits) wait in review, not $waiting"
 
 stop alpha
@@ -127,7 +119,7 @@ for given in "$last"/{backup,keys}.sealed "$WORK/only-keys"; do
 	diff -r "$WORK/lost/keys" "$WORK/alpha/keys" || fail "the keys differ"
 	diff "$WORK/lost/tracd.conf" "$WORK/alpha/tracd.conf" || fail "the settings differ"
 done
-refused "never overwritten" trac alpha restore --keys "$given" --passphrase-file "$WORDS"
+refused 77 "never overwritten" trac alpha restore --keys "$given" --passphrase-file "$WORDS"
 start alpha
 wait_for 30 "its log comes back" trac alpha show 5CG8301XYZ
 wait_for 30 "it publishes again" field_is alpha quarantine false

@@ -3,11 +3,7 @@
 # listed disks are covered, and no bad news beyond the records.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 ONE=5CG1000AA1 TWO=5CG2000BB2 BACK=5CG3000CC3 NONE=5CG4000DD4 SEEN=5CG5000EE5 UNSEEN=5CG6000FF6
 PULLED=5CG7000GG7 SWAPPED=5CG8000HH8

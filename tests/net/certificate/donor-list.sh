@@ -3,10 +3,7 @@
 # reuse target only for donors that the décret names.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC COLUMNS=100
 
 TOWN=21310555400017 HOSPITAL=21310395000019

@@ -3,10 +3,7 @@
 # not say, or tells how to add it, and no device is counted for somebody else.
 # area: certificate
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC COLUMNS=100
 
 MURET=21310395000019 LABEGE=21310555400017 BLAGNAC=21310069600011

@@ -5,10 +5,7 @@
 # plugin; and page 1 of the certificate says all that went wrong.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris COLUMNS=100
 unset http_proxy https_proxy
 

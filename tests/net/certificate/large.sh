@@ -3,10 +3,7 @@
 # is not compressed. One that exceeds a limit is refused at once.
 # area: certificate
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 NOTE="needs tracd 1.6 or later"
 large() { PYTHONPATH+=:tests/bench /usr/bin/python3 tests/net/certificate/large.py "$@"; }
 

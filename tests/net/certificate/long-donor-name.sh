@@ -2,11 +2,7 @@
 # The longest name that a donor may have is on its certificate.
 # area: certificate
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 name="Direction$(printf ' regionale%.0s' {1..11}) de Paris"

@@ -3,10 +3,7 @@
 # certificates, exports, lists and actions, at a workshop and at a hub.
 # area: certificate
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 A=12345678200010 B=98765432400019 C=21310555400017 LOT=MAIRIE-7
 OF_A=5CG1000AAA OF_B=5CG7777BBB OF_C=5CG3333CCC OF_NOBODY=5CG4444DDD

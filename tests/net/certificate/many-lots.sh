@@ -2,10 +2,7 @@
 # A donor with a lot for every day of a year, and six earlier years, gets its yearly certificate.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 DONOR=21310555400017
 
 trac lac init standalone --name Lac --commune 31555 >/dev/null

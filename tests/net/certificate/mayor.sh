@@ -3,10 +3,7 @@
 # sentence is true by itself, and what the program advises never hides a device.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC COLUMNS=100
 
 TOWN=21310395000019
@@ -100,22 +97,22 @@ certified
 told 'its proof file replace earlier ones'
 cp "$WORK/town/proof-$TOWN-2026.pdf" "$WORK/first.pdf"
 certified
-# refused WORDS BUNDLE: trac verify refuses the first PDF with this bundle
-refused() {
+# rejects_bundle WORDS BUNDLE: trac verify refuses the first PDF with this bundle
+rejects_bundle() {
 	local status=0
 	"$BIN/trac" verify "$WORK/first.pdf" --bundle "$2" --authority "$VKEY" >"$WORK/out" 2>&1 ||
 		status=$?
 	[ "$status" = 2 ] || fail "exit $status: $(cat "$WORK/out")"
 	told "$1"
 }
-refused 'made at different times. Use the two files that you received together' \
+rejects_bundle 'made at different times. Use the two files that you received together' \
 	"$WORK/town/proof-$TOWN-2026.bundle"
 OTHER=21310555400017
 trac alpha record --quiet received serial=MA0TEST101 maker=HP donor_type=local_authority \
 	donor=$OTHER date=2026-03-02
 trac alpha proof --donor $OTHER --year 2026 --pending --out "$WORK/town" >"$WORK/out"
 untold 'its proof file replace'
-refused 'or was changed' "$WORK/town/proof-$OTHER-2026.bundle"
+rejects_bundle 'or was changed' "$WORK/town/proof-$OTHER-2026.bundle"
 
 say "who got the certificate learns whose key it takes, and where to get it"
 printed "Ask Authority for the network"

@@ -2,11 +2,7 @@
 # A wipe has a report only if its workshop has the file that it cites.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/alone.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/alone.bash
 make_standalone alpha
 echo "The disk was overwritten." >"$WORK/report.txt"

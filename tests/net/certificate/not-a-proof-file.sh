@@ -4,10 +4,7 @@
 # replication/fork.sh covers evidence with --bundle.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # not_a_proof FILE ARGUMENT...: trac verify must name FILE as the wrong file, and advise no update
 not_a_proof() {

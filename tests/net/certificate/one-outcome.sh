@@ -2,10 +2,7 @@
 # A certificate lists every selected device and counts it once. The PDF alone can be verified.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming already_gone
 
 make_authority

@@ -3,10 +3,7 @@
 # rarer steps.
 # area: certificate
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received
 
 DONOR=21310555400017

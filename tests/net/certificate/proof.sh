@@ -4,10 +4,7 @@
 # refused.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 DONOR=21310555400017
 make_authority
@@ -164,8 +161,8 @@ verify() { (cd "$WORK/empty" && env -i LD_PRELOAD="${LD_PRELOAD:-}" \
 	LC_ALL=C.UTF-8 HOME="$WORK/empty" "$BIN/trac" verify "$@" \
 	--authority "$VKEY") >"$WORK/said" 2>&1; }
 said() { grep -q -- "$1" "$WORK/said" || fail "not said: $1; but: $(cat "$WORK/said")"; }
-# refused CODE WORDS ARGUMENT...: trac verify must exit with that code and print the words
-refused() {
+# verify_fails CODE WORDS ARGUMENT...: trac verify must exit with that code and print the words
+verify_fails() {
 	local code=$1 words=$2 status=0
 	shift 2
 	verify "$@" || status=$?
@@ -200,7 +197,7 @@ length=$(stat -c %s "$pdf")
 note=$(grep -abo '%# tracd proof of reuse v1' "$pdf" | tail -n 1 | cut -d: -f1)
 for at in 9 $((length / 3)) $((note - 8)); do
 	flip "$pdf" "$at" "$WORK/bad.pdf"
-	refused 2 'changed after it was signed' "$WORK/bad.pdf" --bundle "$bundle"
+	verify_fails 2 'changed after it was signed' "$WORK/bad.pdf" --bundle "$bundle"
 done
 for at in $((note + 30)) $((note + 120)) $((length - 20)); do
 	flip "$pdf" "$at" "$WORK/bad.pdf"
@@ -209,12 +206,12 @@ for at in $((note + 30)) $((note + 120)) $((length - 20)); do
 	[ "$status" = 2 ] || [ "$status" = 65 ] || fail "byte $at changed: exit $status"
 done
 { cat "$pdf"; echo more; } >"$WORK/bad.pdf"
-refused 65 'damaged or truncated' "$WORK/bad.pdf" --bundle "$bundle"
+verify_fails 65 'damaged or truncated' "$WORK/bad.pdf" --bundle "$bundle"
 head -c "$note" "$pdf" >"$WORK/bad.pdf"
-refused 65 'a tracd signature' "$WORK/bad.pdf" --bundle "$bundle"
+verify_fails 65 'a tracd signature' "$WORK/bad.pdf" --bundle "$bundle"
 flip "$bundle" $(($(stat -c %s "$bundle") / 2)) "$WORK/bad.bundle"
-refused 2 'is not the bundle' "$pdf" --bundle "$WORK/bad.bundle"
-refused 2 'made at different times' "$pdf" --bundle "$WORK/fr/proof-$DONOR-$last.bundle"
+verify_fails 2 'is not the bundle' "$pdf" --bundle "$WORK/bad.bundle"
+verify_fails 2 'made at different times' "$pdf" --bundle "$WORK/fr/proof-$DONOR-$last.bundle"
 
 say "a lot and a list have certificates, too"
 trac alpha proof --lot LOT-9 --out "$WORK/lot" --quiet

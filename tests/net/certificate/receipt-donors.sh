@@ -2,13 +2,8 @@
 # A receipt and its certificate have the devices of one donor, and hide no bad news.
 # area: certificate
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/labels/forms.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/labels/forms.bash
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 installed pdftotext || { say "missing: pdftotext"; exit 0; }
 pdf=$WORK/receipt.pdf from=("donor=$DONOR" donor_type=local_authority)

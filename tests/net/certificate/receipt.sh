@@ -2,11 +2,7 @@
 # A receipt names missing devices, and has a secret link only if a hub serves its page.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 installed pdftotext || { say "missing: pdftotext"; exit 0; }
 pdf=$WORK/receipt.pdf

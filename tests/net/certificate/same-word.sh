@@ -3,10 +3,7 @@
 # whose word that rests when one hub answers, or none.
 # area: certificate
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export COLUMNS=200
 
 DONOR=21310555400017
@@ -26,11 +23,6 @@ given() { # NODE SERIAL
 holds() { # NODE MEMBER ENTRIES
 	[ "$(trac "$1" members --json | /usr/bin/python3 -c "import json, sys
 print(next(m['held'] for m in json.load(sys.stdin)['members'] if m['name'] == '$2'))")" = "$3" ]
-}
-# says WORDS COMMAND...: what the command prints has them
-says() {
-	"${@:2}" >"$WORK/said" 2>&1 || fail "${*:2}: $(cat "$WORK/said")"
-	grep -q -- "$1" "$WORK/said" || fail "${*:2} does not say \"$1\": $(cat "$WORK/said")"
 }
 scan() { printf '%s\nquit\n' "$2" | trac "$1" scan; }
 certificate() { # NODE OPTION...: the words of the PDF
@@ -83,7 +75,7 @@ done
 for node in gamma lille; do
 	says 'ERASURE FAILED' certificate $node --lot MAIRIE-2026
 	says 'ERASURE FAILED' delivery $node --lot MAIRIE-2026
-	says '"data": *"failed"' trac $node export devices --lot MAIRIE-2026
+	says '"data":"failed"' trac $node export devices --lot MAIRIE-2026
 done
 
 say "figures say the same"
@@ -109,7 +101,8 @@ for hub in lille metz; do
 	wait_for 20 "$hub holds those of alpha" holds $hub alpha 4
 done
 for node in lille alpha; do
-	says 'In progress at the workshop  *4' certificate $node --donor $DONOR --year 2026
+	exits 0 certificate $node --donor $DONOR --year 2026
+	grep -q 'In progress at the workshop  *4' "$WORK/out" || fail "$(<"$WORK/out")"
 	says '5CG0DON004' certificate $node --donor $DONOR --year 2026
 	says '5 arrived' trac $node lot --donor $DONOR
 	says 5CG0DON003 trac $node export devices --donor $DONOR
@@ -119,11 +112,11 @@ say "what no hub may be asked for is of this workshop alone, and says so"
 says 'covers only devices known' certificate alpha --lot MAIRIE-2026
 says 'Only devices known to this node' delivery alpha --lot MAIRIE-2026
 says 'Only devices known to this node' trac alpha lot MAIRIE-2026
-says 'Only devices known to this node' trac alpha export devices
+refused 0 'Only devices known to this node' trac alpha export devices
 says 5CG0DON002 trac alpha export events --as csv
 [ "$(trac alpha export reuse 2>/dev/null)" = "$(trac alpha export reuse --member alpha)" ] ||
 	fail "it sums what happens to be here"
-says alpha trac alpha export reuse --member alpha
+refused 0 alpha trac alpha export reuse --member alpha
 assert_json '.member == "alpha"' trac alpha indicators explain I01 --json
 says 5CG0DON002 trac alpha indicators explain I01 --member alpha
 trac alpha workshops all | grep 'it has recorded nothing' && fail "gamma has recorded 8 events"
@@ -138,16 +131,16 @@ says "$ONE" scan alpha $SERIAL
 says 'from one hub alone, lille' certificate alpha --devices "$WORK/list"
 says "$ONE" cat "$WORK/told"
 says "$ONE" delivery alpha $SERIAL
-says "$ONE" trac alpha export devices --donor $DONOR
+refused 0 "$ONE" trac alpha export devices --donor $DONOR
 
 say "from none: what is new here may be known elsewhere"
 stop lille
 unasked() { scan alpha $SERIAL | grep -q 'Results from this node only: no hub answers'; }
 wait_for 60 "none is left" unasked
 says 'New here' scan alpha 5CG0NEW001
-grep -q 'Results from this node only: no hub answers' "$WORK/said" || fail "it is new: $(cat "$WORK/said")"
+grep -q 'Results from this node only: no hub answers' "$WORK/out" || fail "it is new: $(cat "$WORK/out")"
 says 'No hub was consulted' delivery alpha 5CG0DON001
 says 'Results from this node only' trac alpha delivery -o "$WORK/delivery.pdf" 5CG0DON001
-says 'Results from this node only' trac alpha export devices --donor $DONOR
+refused 0 'Results from this node only' trac alpha export devices --donor $DONOR
 for node in lille metz authority; do start $node; done
 check_all

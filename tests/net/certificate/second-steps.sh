@@ -2,11 +2,7 @@
 # These second steps change what /verify reads. tests/net/walk/laws.sh covers the others.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/alone.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/alone.bash
 make_standalone alpha
 

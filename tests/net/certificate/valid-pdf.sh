@@ -2,10 +2,7 @@
 # qpdf finds no fault in any kind of PDF, in either language. The report's test checks the report.
 # area: certificate
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

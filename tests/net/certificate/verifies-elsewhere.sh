@@ -2,10 +2,7 @@
 # A certificate prints names in other scripts, and verifies on a machine with other fonts.
 # area: certificate
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 
 DONOR=21310555400017
@@ -25,7 +22,7 @@ verifies() {
 		fail "${*:2}: $(cat "$WORK/out")"
 	grep -q "$1" "$WORK/out" || fail "${*:2}: not $1: $(cat "$WORK/out")"
 }
-shows() { grep -qF -- "$1" <(pdftotext -raw "$PDF" - | tr '\n' ' ') || fail "no \"$1\" in: $(pdftotext "$PDF" -)"; }
+pdf_has() { grep -qF -- "$1" <(pdftotext -raw "$PDF" - | tr '\n' ' ') || fail "no \"$1\" in: $(pdftotext "$PDF" -)"; }
 # shellcheck disable=SC2016 # the inner shell expands it
 without_fonts() { unshare -rm sh -c 'mount -t tmpfs none /usr/share/fonts && exec "$@"' sh "$@"; }
 
@@ -33,14 +30,14 @@ NAME='Trương Phước Иванов Δήμος 中'
 if [ -r /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ] && without_fonts true 2>/dev/null; then
 	say "names keep their letters"
 	certify "$NAME" "$BIN/trac"
-	shows 'Trương Phước Иванов Δήμος [U+4E2D]'
-	shows 'Atelier Łódź'
+	pdf_has 'Trương Phước Иванов Δήμος [U+4E2D]'
+	pdf_has 'Atelier Łódź'
 	verifies '"pages": "same"' "$BIN/trac"
 	verifies '"pages": "same text"' without_fonts "$BIN/trac"
 
 	say "without the font, no letter becomes a question mark"
 	certify "$NAME" without_fonts "$BIN/trac"
-	shows 'Truong Phuoc [U+0418]'
+	pdf_has 'Truong Phuoc [U+0418]'
 	verifies '"pages": "same text"' "$BIN/trac"
 
 	say "lines break at the same places, although Liberation Sans has a wider dot than Helvetica"

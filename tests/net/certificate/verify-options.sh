@@ -2,10 +2,7 @@
 # trac verify applies --known to a certificate, and --vkey to the largest checkpoint of a directory.
 # area: certificate
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 DONOR=21310395500018
 # donate SERIAL: records a device of a public body, and waits until it is signed

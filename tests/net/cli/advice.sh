@@ -2,10 +2,7 @@
 # The advice that a new node gives is short and true, and following it helps.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 PATH=$BIN:$PATH
 
 say "the advised start also makes backups, for a path that needs quotes"

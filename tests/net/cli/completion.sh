@@ -2,10 +2,7 @@
 # Completion offers commands, options, kinds, fields and values from the program's tables.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # offers 'CANDIDATE...' WORD...: these words have exactly those candidates
 offers() {

@@ -2,10 +2,7 @@
 # Without trac-all, a network records, transfers, looks up, counts and verifies.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 mkdir -p "$WORK"/core/{bin,libexec/tracd}
 cp "$BIN"/{trac,tracd} "$WORK/core/bin"

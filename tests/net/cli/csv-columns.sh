@@ -2,10 +2,7 @@
 # Every CSV table has the columns in csv-columns.tsv. Add a new column at the end of its line there.
 # area: cli
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 table=tests/net/cli/csv-columns.tsv
 while read -r command; do

@@ -2,10 +2,7 @@
 # A CSV list without rows has the same titles as one with rows.
 # area: cli
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac lac init standalone --name lac --commune 31555 >/dev/null
 start lac

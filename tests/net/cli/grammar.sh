@@ -2,10 +2,7 @@
 # Questions take devices, formats, output files and periods in the same way, and synonyms run.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha --commune 31555
@@ -68,7 +65,7 @@ for question in stock 'indicators I01' members 'show 5CG2602AAA 5CG2602BBB'; do
 done
 same 'export '{'devices --as csv','--format csv',--csv}
 same 'members '{--json,'--format json'}
-same 'stock '{'--older 30','-o 30'}
+refused 64 'not a number' t stock -o 30
 same 'stock '{'--from 2026-02-01','--fr 2026-02-01',from=2026-02-01}
 t report 2026 -o report.pdf --quiet
 exits 0 t verify report.pdf

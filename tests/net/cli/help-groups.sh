@@ -2,10 +2,7 @@
 # trac help all lists every command in exactly one group, in English and French, within 100 columns.
 # area: cli
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # commands: prints "GROUP: COMMAND" for each command that the help listed
 commands() {

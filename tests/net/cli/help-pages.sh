@@ -3,10 +3,7 @@
 # English and French. The options in its examples exist.
 # area: cli
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export LC_ALL=C.UTF-8
 
 problems=0

@@ -2,10 +2,7 @@
 # With --json, every command of the table prints JSON or nothing, and reports a failure as JSON.
 # area: cli
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha --commune 31555

@@ -3,10 +3,7 @@
 # when it is pasted into a shell.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received already_here other_maker unknown_request
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

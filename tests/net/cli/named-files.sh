@@ -3,10 +3,7 @@
 # stays and its target is replaced, a file keeps its mode, and a folder or disk is refused.
 # area: cli
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 SERIAL=5CG7XK1001
 # Each verb that writes to a file, with what stands before the name of it.
@@ -29,8 +26,8 @@ names() {
 	trac alpha "${words[@]}" "$2" >"$WORK/out" 2>"$WORK/err"
 }
 named() { names "$@" || fail "trac $1 $2: $(cat "$WORK/err")"; }
-# refused WORDS CALL FILE
-refused() {
+# name_is_refused WORDS CALL FILE
+name_is_refused() {
 	if names "$2" "$3"; then fail "trac $2 $3 is not refused"; fi
 	grep -qF -- "$1" "$WORK/err" || fail "trac $2 $3 does not say \"$1\": $(cat "$WORK/err")"
 }
@@ -89,8 +86,8 @@ for call in "${replaces[@]}" "${keeps[@]}"; do
 		fail "a link was replaced"
 	alike "$WORK/target" "the target of a link"
 
-	refused 'is a directory. Give the name of a file in it' "$call" "$WORK/folder"
-	refused 'is a directory. Give the name of a file in it' "$call" "$WORK/to-folder"
+	name_is_refused 'is a directory. Give the name of a file in it' "$call" "$WORK/folder"
+	name_is_refused 'is a directory. Give the name of a file in it' "$call" "$WORK/to-folder"
 done
 
 say "an existing file is replaced whole, and keeps its mode and owner"
@@ -103,7 +100,7 @@ for call in "${replaces[@]}"; do
 	[ "${before#* }" = "${after#* }" ] || fail "trac $call: $before became $after"
 	[ "${before%% *}" != "${after%% *}" ] || fail "trac $call wrote into the old file"
 done
-for call in "${keeps[@]}"; do refused 'File exists' "$call" "$WORK/second"; done
+for call in "${keeps[@]}"; do name_is_refused 'File exists' "$call" "$WORK/second"; done
 
 if [ "$(id -u)" = 0 ]; then
 	say "a link that somebody else made where all may write is no way to a file of root"
@@ -112,7 +109,7 @@ if [ "$(id -u)" = 0 ]; then
 	echo precious >"$WORK/precious"
 	ln -s "$WORK/precious" "$WORK/open/request"
 	chown -h 21002 "$WORK/open/request"
-	refused 'is a symbolic link that another user created' "member request -o" "$WORK/open/request"
+	name_is_refused 'is a symbolic link that another user created' "member request -o" "$WORK/open/request"
 	grep -q precious "$WORK/precious" || fail "the file of root was replaced"
 else
 	say "not possible: acting as another user needs root"

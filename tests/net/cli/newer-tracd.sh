@@ -2,10 +2,7 @@
 # trac ignores unknown fields in the replies of tracd.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 mkdir "$WORK/later"

@@ -2,10 +2,7 @@
 # An obligation that an event breaks is a warning and a line of trac show, for one number or many.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming other_maker
 
 make_authority

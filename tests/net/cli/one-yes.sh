@@ -3,10 +3,7 @@
 # languages; Enter and a no change nothing, and what is neither is asked again.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # typed ANSWERS VERB...: types the answers, separated by /, at a terminal of the authority
 typed() {

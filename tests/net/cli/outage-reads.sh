@@ -2,11 +2,7 @@
 # A lost request to tracd never becomes an empty list, a zero or a shorter certificate.
 # area: cli
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

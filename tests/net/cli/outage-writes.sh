@@ -4,17 +4,12 @@
 #        outage-writes.sh --list            prints their names
 # area: cli
 # cost: heavy split
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
+. "$(dirname "$0")/../begin.bash"
 if [ "${1:-}" = --list ]; then
 	export PYTHONPATH=tests/lib:tests/net/api:tests/net/privatedb
 	exec /usr/bin/python3 -B tests/net/cli/writes.py "$1"
 fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
-# shellcheck source=tests/net/erasure/reports.bash
 . tests/net/erasure/reports.bash
 confirming never_received
 

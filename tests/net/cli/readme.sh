@@ -2,10 +2,7 @@
 # The README's example prints what the README shows, in both languages.
 # area: cli
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 PATH=$BIN:$PATH
 
 make_authority

@@ -3,10 +3,7 @@
 # stays as it is, and so does what programs read.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # seen COMMAND: what a terminal of 100 columns and 200 lines shows
 seen() { script -qec "stty cols 100 rows 200; $1" /dev/null </dev/null | tr -d '\r'; }

@@ -2,10 +2,7 @@
 # trac show --csv has the rows of --json, and the same exit statuses.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # same STATUS NUMBER...: compares the two forms
 same() {

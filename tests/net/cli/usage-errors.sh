@@ -3,13 +3,10 @@
 # that is wrong or missing, and what its French help names can be typed.
 # area: cli
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
-# says WORDS ARGUMENT...: what trac answers in a French session
-says() {
+# in_french WORDS ARGUMENT...: what trac answers in a French session
+in_french() {
 	local words=$1
 	shift
 	LANGUAGE=fr trac alpha "$@" >"$WORK/out" 2>&1 || true
@@ -21,17 +18,17 @@ make_node workshop alpha --commune 31254
 start alpha
 
 say "an option that is unknown is named"
-says '--foo' show PSIX00001 --foo
-says '--by' indicators explain I01 --by month
-says '-z' show PSIX00001 -qz
-says '--foo' --foo show
-says '--limit' indicators explain I01 --limit
-says '--quiet=1' show PSIX00001 --quiet=1
+in_french '--foo' show PSIX00001 --foo
+in_french '--by' indicators explain I01 --by month
+in_french '-z' show PSIX00001 -qz
+in_french '--foo' --foo show
+in_french '--limit' indicators explain I01 --limit
+in_french '--quiet=1' show PSIX00001 --quiet=1
 
 say "what is missing is named, and each way to name devices once"
-says 'trac search' search
-says 'HUB' member delegate
-says 'trac member delegate --help' member delegate hub-south
+in_french 'trac search' search
+in_french 'HUB' member delegate
+in_french 'trac member delegate --help' member delegate hub-south
 trac alpha search --json 2>"$WORK/out" && fail "search without a text"
 grep -q 'TEXT is missing. Use trac search TEXT' "$WORK/out" || fail "$(cat "$WORK/out")"
 trac alpha delivery 5CG8301XYZ --lot L-1 2>"$WORK/out" && fail "a serial and a lot"
@@ -49,7 +46,7 @@ for month in 2026-13 2026-02-14 février 2026; do
 done
 trac alpha indicators I01 --by mois,Département,type --json | tr -d ' \n' >"$WORK/out"
 grep -q '"month":"2026-02","department":"31","type":"laptop"' "$WORK/out" || fail "$(cat "$WORK/out")"
-says entreprise indicators I01 --by partie
+in_french entreprise indicators I01 --by partie
 make_node hub hub
 trac authority member delegate hub 76 >"$WORK/out" || fail "$(cat "$WORK/out")"
 trac authority member delegate hub aucune --json | grep -q '"departments": 0' || fail "not ended"
@@ -63,6 +60,6 @@ if grep -E '[^ |] [:;!?»]( |$)' "$WORK/out"; then fail "a plain space before on
 
 say "a file that cannot be read is named once"
 for words in '--population' '--at' 'diff'; do
-	says nowhere.txt indicators "$words" nowhere.txt
+	in_french nowhere.txt indicators "$words" nowhere.txt
 	[ "$(grep -o nowhere.txt "$WORK/out" | wc -l)" = 1 ] || fail "$words: $(cat "$WORK/out")"
 done

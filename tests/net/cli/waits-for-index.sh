@@ -2,11 +2,7 @@
 # After a large import, commands, the API and the application wait for the derived data.
 # area: cli
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 
 exits 0 trac alpha init standalone --name Alpha --commune 31555

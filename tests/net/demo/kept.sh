@@ -3,11 +3,8 @@
 # make demo-stop leaves a process or a file. The sample certificates in doc/ still verify.
 # area: demo
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
+. "$(dirname "$0")/../begin.bash"
 KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
 export TMPDIR=$WORK BUILD PERCENT=10
 demo=$WORK/tracd-demo-$UID
 # shellcheck disable=SC2154  # the trap sets status

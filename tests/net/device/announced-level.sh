@@ -4,13 +4,8 @@
 # The arrivals stay the same.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
-# shellcheck source=tests/net/device/announcements.bash
 . tests/net/device/announcements.bash
 exec </dev/null
 

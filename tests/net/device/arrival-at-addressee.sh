@@ -3,11 +3,7 @@
 # it is a new donation, which needs a new wipe. Only an arrival from the network is a reception.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 exec </dev/null
 network alpha beta

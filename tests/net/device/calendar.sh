@@ -3,10 +3,7 @@
 # was written with, and wherever it is read.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC COLUMNS=100
 
 make_authority

@@ -3,10 +3,7 @@
 # announced a device, and what settles an erasure that failed and was done again, to the letter.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 wipe=(level=clear technique=overwrite tool=nwipe verification=full)
@@ -23,7 +20,7 @@ show() { # NODE IDENT [OPTION]: the answer is in $WORK/show, and as one line in 
 	[ "$(wc -L <"$WORK/show")" -le 100 ] || fail "wider than 100 columns: $(cat "$WORK/show")"
 	tr -s ' \n' ' ' <"$WORK/show" >"$WORK/flat"
 }
-says() { grep -qF -- "$1" "$WORK/flat" || fail "no \"$1\" in: $(cat "$WORK/show")"; }
+was_shown() { grep -qF -- "$1" "$WORK/flat" || fail "no \"$1\" in: $(cat "$WORK/show")"; }
 begins() {
 	[[ $(cat "$WORK/flat") == "$1"* ]] || fail "not first: \"$1\" in: $(cat "$WORK/show")"
 }
@@ -46,17 +43,17 @@ rec alpha data_erased 13 "${pc[@]}" medium=WDOTHER2:hdd "${wipe[@]}" result=fail
 rec alpha corrected 14 "target=$said" reason=incorrect_data
 voided=$said
 show alpha PF0WRONG
-says '2 corrections were made: trac show --detail lists them'
+was_shown '2 corrections were made: trac show --detail lists them'
 silent 'ERASURE FAILED'
 show alpha PF0WRONG --detail
-says 'corrected: reason: did not occur, target: alpha/2'
-says 'corrected: reason: incorrect data, target: alpha/4'
+was_shown 'corrected: reason: did not occur, target: alpha/2'
+was_shown 'corrected: reason: incorrect data, target: alpha/4'
 
 say "an event stands again when its correction is taken back"
 rec alpha corrected 15 "target=$voided" reason=did_not_occur
 show alpha PF0WRONG
-says '2026-03-13 Atelier Garonne ERASURE FAILED'
-says '3 corrections were made'
+was_shown '2026-03-13 Atelier Garonne ERASURE FAILED'
+was_shown '3 corrections were made'
 
 say "two serials recorded as one device by mistake: taken back, each is a device of its own"
 rec alpha donation_announced 10 count=2 donor_type=company \
@@ -67,13 +64,13 @@ rec alpha received 11 serial=5CG8123ABC serial=5CG8123ABD maker=HP origin=extern
 rec alpha corrected 12 "target=$said" reason=did_not_occur
 show alpha 5CG8123ABD
 begins 'DEVICE HP, serial 5CG8123ABD Every event recorded for this item was undone'
-says '1 correction was made'
-says 'The undone events also named these devices: DEVICE HP, serial 5CG8123ABC Announced as'
+was_shown '1 correction was made'
+was_shown 'The undone events also named these devices: DEVICE HP, serial 5CG8123ABC Announced as'
 silent PF0OTHER
 silent 'may still contain data'
 show alpha 5CG8123ABC
 begins 'DEVICE HP, serial 5CG8123ABC Announced as a donation from a company'
-says '1 correction was made'
+was_shown '1 correction was made'
 silent 5CG8123ABD
 rec alpha received 13 serial=5CG8123ABD maker=HP origin=external donor_type=company
 show alpha 5CG8123ABD
@@ -95,17 +92,17 @@ announce() { # SERIAL FIELD...
 town=21310555400017
 announce PF0NOTYET announced.maker=Lenovo donor_type=local_authority donor=$town
 show alpha PF0NOTYET
-says "Donation announced by SIRET $town, not received yet, on 2026-03-10"
+was_shown "Donation announced by SIRET $town, not received yet, on 2026-03-10"
 printf 'N° de série;Marque;Date de collecte;Donateur\nLA0TEST001;HP;12/03/2026;Mairie de Labège\n' \
 	>"$WORK/list.csv"
 printf 'kind=received\ndonor_type=local_authority\n' >"$WORK/town"
 trac alpha import --donor $town --map "$WORK/town" "$WORK/list.csv" >"$WORK/out" ||
 	fail "the list of the town: $(cat "$WORK/out")"
 show alpha PF0NOTYET
-says 'Announced by Mairie de Labège, not received yet'
+was_shown 'Announced by Mairie de Labège, not received yet'
 announce PF0NODONOR announced.maker=Lenovo donor_type=company
 show alpha PF0NODONOR
-says 'Announced as a donation from a company, not received yet'
+was_shown 'Announced as a donation from a company, not received yet'
 
 say "a failed erasure and its retry that are named differently are about the only disk"
 retry() { # SERIAL FAILED WIPED [DAY]: of a device with one disk, which one of both does not name
@@ -124,7 +121,7 @@ is_settled() {
 	silent 'the wipe failed'
 	silent 'no serial): ERASURE FAILED'
 	trac alpha show --json "$1" >"$WORK/flat"
-	says '"data": "erased"'
+	was_shown '"data": "erased"'
 }
 retry PF0AGAIN1 :ssd S3Z9NB0K:ssd
 is_settled PF0AGAIN1
@@ -137,17 +134,17 @@ came=("${pc[@]}" origin=external donor_type=company device_type=laptop)
 rec alpha data_erased 11 "${pc[@]}" medium=WDENTERED1:hdd "${wipe[@]}" result=success
 rec alpha received 20 "${came[@]}"
 show alpha WDENTERED1
-says 'The wipe on 2026-03-11 does not count'
-says 'really arrived on or before 2026-03-11, correct its arrival date'
-says "trac edit $said date=YYYY-MM-DD"
+was_shown 'The wipe on 2026-03-11 does not count'
+was_shown 'really arrived on or before 2026-03-11, correct its arrival date'
+was_shown "trac edit $said date=YYYY-MM-DD"
 show alpha PF0ENTERED
-says 'The wipe on 2026-03-11 does not count'
-says "trac edit $said date=YYYY-MM-DD"
+was_shown 'The wipe on 2026-03-11 does not count'
+was_shown "trac edit $said date=YYYY-MM-DD"
 exits 0 trac alpha edit "$said" date=2026-03-11
 signed() { show alpha PF0ENTERED; ! grep -q 'not signed yet' "$WORK/flat"; }
 wait_for 20 "all lines are signed" signed
-says '2026-03-11 Atelier Garonne received from a company; data erased, verified'
-says 'Disk WDENTERED1: erased on 2026-03-11'
+was_shown '2026-03-11 Atelier Garonne received from a company; data erased, verified'
+was_shown 'Disk WDENTERED1: erased on 2026-03-11'
 silent DOUBT
 
 say "another workshop, which has the device now, reads who can correct it"
@@ -158,15 +155,15 @@ arrived() { trac beta show "$sent"; }
 wait_for 20 "beta knows of the device" arrived
 rec beta transfer_received 14 serial=PF0AGAIN3 maker=Lenovo shipment="$sent"
 show beta PF0AGAIN3
-says 'To do: wipe the disk, because Atelier Garonne recorded a failed wipe'
-says 'ask that member to correct the record'
+was_shown 'To do: wipe the disk, because Atelier Garonne recorded a failed wipe'
+was_shown 'ask that member to correct the record'
 
 say "a workshop cannot correct the event of another"
 trac beta show --json "$failed" >"$WORK/json"
 id=$(sed -n 's/.*"id": "\([0-9a-f]*\)".*/\1/p' "$WORK/json" | head -n 1)
 refused 65 unknown_event trac beta record corrected "target=$id" reason=did_not_occur
 show beta PF0AGAIN3
-says 'DATA ON IT: the wipe failed'
+was_shown 'DATA ON IT: the wipe failed'
 
 say "nothing is offered where both are named, or look different: these are two disks"
 retry PF0TWO1 S3Z9NB3K:ssd S3Z9NB4K:ssd

@@ -3,10 +3,7 @@
 # and on the certificate of their donor.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 log=tests/vectors/bench/erasure/nwipe042-four-zero.log
 said() { grep -qF -- "$1" "$WORK/out" || fail "not said: $1; but: $(cat "$WORK/out")"; }

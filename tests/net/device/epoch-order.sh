@@ -3,10 +3,7 @@
 # trac show and trac stock agree.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 record() { trac alpha record --quiet --kind "$1" serial="$2" maker=HP "${@:3}"; }
 lend() {

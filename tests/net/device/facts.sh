@@ -2,10 +2,7 @@
 # The stock, the exports, and the private and public pages of a device state the same facts.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 make_authority

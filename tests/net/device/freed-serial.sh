@@ -2,11 +2,7 @@
 # A serial number whose events were all retracted or moved keeps nothing of its former device.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 exec </dev/null
 trac shop init standalone --name shop --commune 31555 >/dev/null

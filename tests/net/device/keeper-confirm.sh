@@ -2,11 +2,7 @@
 # The keeper is told of each event that does not count, and one confirmation ends each dispute.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 confirming never_received disputed foreign_disk held_elsewhere not_counted
 network alpha beta gamma

@@ -3,11 +3,7 @@
 # their wipe.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 network beta
 trac lac init standalone --name "Atelier du Lac" --commune 31555 >/dev/null

@@ -2,11 +2,7 @@
 # A transfer is read alike, whoever wipes the device and however the events are dated.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 confirming disputed held_elsewhere not_counted other_maker
 network alpha beta

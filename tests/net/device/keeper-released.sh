@@ -2,11 +2,7 @@
 # trac reassess lists the devices that 1.0.0 counted as erased by a stranger's events.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 
 open_stored stranger-wipes 1.0.0

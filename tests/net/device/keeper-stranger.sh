@@ -3,11 +3,7 @@
 # of the workshop that has it.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 UNCONFIRMED=$BIN
 confirming not_arrived never_received already_gone disputed foreign_disk held_elsewhere not_counted

@@ -2,11 +2,7 @@
 # A device that a program has flooded with events keeps its alarm, and is not silently left out.
 # area: device
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 confirming repeated
 network alpha beta

@@ -3,11 +3,7 @@
 # usage: world.sh [FIRST:END]    the seeds; make sim-long runs 0:1000
 # area: device
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 # A mistyped serial number contradicts the history of the device that has it.
 confirming never_received not_arrived already_gone foreign_disk disputed not_counted \

@@ -2,10 +2,7 @@
 # The totals of a long list of departures are complete, or are left out with advice that helps.
 # area: device
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 SALES=20500
 trac lac init standalone --name lac --commune 31555 >/dev/null

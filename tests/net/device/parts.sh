@@ -4,10 +4,7 @@
 # Data that left with a device raises an alarm at every node until it is erased.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 # rec NODE KIND DATE FIELD=VALUE...: records an event

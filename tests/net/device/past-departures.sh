@@ -2,13 +2,8 @@
 # The list keeps each departure when its device comes back, and its sales are those of the report.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
-# shellcheck source=tests/net/device/departures.bash
 . tests/net/device/departures.bash
 MARCH=(--from 2026-03-01 --to 2026-03-31) JUNE=(--from 2026-06-01 --to 2026-06-30)
 

@@ -2,13 +2,8 @@
 # Each phone is evaluated by its IMEI, however many phones share its serial number.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
-# shellcheck source=tests/net/device/phones.bash
 . tests/net/device/phones.bash
 confirming other_maker
 exec </dev/null

@@ -2,13 +2,8 @@
 # Phones that version 1.2.0 could not evaluate count again after an upgrade.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
-# shellcheck source=tests/net/device/phones.bash
 . tests/net/device/phones.bash
 exec </dev/null
 

@@ -2,10 +2,7 @@
 # trac show reports a public body's laptop that was sold above the legal price cap.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # sale_has_verdict PRICE VERDICT
 sale_has_verdict() {

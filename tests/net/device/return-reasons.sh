@@ -2,11 +2,7 @@
 # A return offers the reasons that fit where the device was, and it counts once.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 LOST=5CG1000AA1 PARTNER=5CG2000BB2 SOLD=5CG3000CC3 LENT=5CG4000DD4
 HOUSEHOLD=(recipient_type=final_user public=low_income department=31)

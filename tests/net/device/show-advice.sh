@@ -2,10 +2,7 @@
 # trac show says what is true now, at every node, and its advice works when it is followed.
 # area: device
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 record() { trac lac record -q "$@" &>"$WORK/out" || fail "trac record $*: $(<"$WORK/out")"; }
 # omits TEXT NODE DEVICE

@@ -3,10 +3,7 @@
 # in French, for a device, a disk, the reference of an event and a serial of two makers.
 # area: device
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received not_arrived already_here other_maker
 
 pc=(serial=5CG8123ABC maker=HP)
@@ -35,7 +32,7 @@ certify() { # SERIAL: the certificate for its donor
 begins() { # TEXT: how the answer begins
 	[[ $(cat "$WORK/show") == "$1"* ]] || fail "the answer does not begin with $1: $(cat "$WORK/show")"
 }
-says() { grep -qF -- "$1" "$WORK/show" || fail "no \"$1\" in: $(cat "$WORK/show")"; }
+was_shown() { grep -qF -- "$1" "$WORK/show" || fail "no \"$1\" in: $(cat "$WORK/show")"; }
 says_wrapped() {
 	grep -qF -- "$1" <(tr -s ' \n' ' ' <"$WORK/show") || fail "no \"$1\" in: $(<"$WORK/show")"
 }
@@ -65,12 +62,12 @@ signed() { show beta show 5CG8123ABC && grep -q '^Toutes les lignes sont signée
 wait_for 20 "all lines are signed" signed
 show beta show 5CG8123ABC
 begins "$life"
-says 'Disque S4EUNX0M715 : effacé le 13/03/2026'
-says "reçu d'Atelier Garonne, mis en stock"
-says '16/03/2026  Atelier Garonne'
-says 'classé B, mis en stock'
-says "reçu d'une collectivité, identifié"
-says 'trac show --detail 5CG8123ABC'
+was_shown 'Disque S4EUNX0M715 : effacé le 13/03/2026'
+was_shown "reçu d'Atelier Garonne, mis en stock"
+was_shown '16/03/2026  Atelier Garonne'
+was_shown 'classé B, mis en stock'
+was_shown "reçu d'une collectivité, identifié"
+was_shown 'trac show --detail 5CG8123ABC'
 
 say "the reference of its first event shows where it is now, not where it was"
 show beta show alpha/0
@@ -85,10 +82,10 @@ En stock chez Association'
 say "a serial with one typing mistake: the known one is offered, with the command"
 for typed in S4EUNX0M751 S4EUN0M715 S4EUNX0M725 S4EUNX0MM715 S4UENX0M715; do
 	if trac alpha show "$typed" >"$WORK/show" 2>&1; then fail "$typed is known"; fi
-	says 'Did you mean S4EUNX0M715?  trac show S4EUNX0M715'
+	was_shown 'Did you mean S4EUNX0M715?  trac show S4EUNX0M715'
 done
 if trac alpha show 5CG8132ABC >"$WORK/show" 2>&1; then fail "5CG8132ABC is known"; fi
-says 'Did you mean 5CG8123ABC?'
+was_shown 'Did you mean 5CG8123ABC?'
 ! grep -q 'hub' "$WORK/show" || fail "a hub is named to those who have none: $(cat "$WORK/show")"
 
 say "one serial of two makers: each can be asked for alone"
@@ -118,9 +115,9 @@ printf -v works '%s:success,' power display pointer storage memory battery sound
 rec alpha tested 23 "${pc[@]}" grid=standard grid_version=1 functions_expected=11 \
 	results="${works}keyboard:success"
 plain PF0PLAIN
-says 'Disk WDPLAIN1: erased on 2026-03-23, not verified'
-says 'May be called "refurbished": yes, though a disk wipe was not verified'
-says 'data erased, NOT verified'
+was_shown 'Disk WDPLAIN1: erased on 2026-03-23, not verified'
+was_shown 'May be called "refurbished": yes, though a disk wipe was not verified'
+was_shown 'data erased, NOT verified'
 ! grep -qi doubt "$WORK/show" || fail "a wipe without verification is a doubt: $(cat "$WORK/show")"
 plain WDPLAIN1
 begins 'DISK WDPLAIN1, hard disk: erased on 2026-03-23, not verified'
@@ -132,28 +129,28 @@ rec alpha received 10 "${pc[@]}" origin=external donor_type=company
 rec alpha data_erased 13 "${pc[@]}" "${disk[@]}" "${wipe[@]}"
 rec alpha identified 20 "${pc[@]}" device_type=laptop "${disk[@]}"
 plain PF0LATER
-says 'Disk WDLATER1: erased on 2026-03-13'
+was_shown 'Disk WDLATER1: erased on 2026-03-13'
 ! grep -qi doubt "$WORK/show" || fail "an inventory is a doubt: $(cat "$WORK/show")"
 rec alpha received 15 "${pc[@]}" origin=external donor_type=company
 plain PF0LATER
-says 'Disk WDLATER1: NO VALID WIPE, to be erased'
-says 'The wipe on 2026-03-13 does not count'
-says 'May be called "refurbished": not yet'
+was_shown 'Disk WDLATER1: NO VALID WIPE, to be erased'
+was_shown 'The wipe on 2026-03-13 does not count'
+was_shown 'May be called "refurbished": not yet'
 
 say "no screen or certificate calls a device erased whose erasure is in doubt"
 rec alpha data_erased 21 "${pc[@]}" "${disk[@]}" level=purge technique=overwrite tool=nwipe \
 	verification=full result=success
 trac alpha show --detail PF0LATER >"$WORK/show"
-says 'data: ERASURE IN DOUBT'
+was_shown 'data: ERASURE IN DOUBT'
 trac alpha stock >"$WORK/show"
 grep -q 'ERASURE IN DOUBT.*PF0LATER' "$WORK/show" || fail "the stock: $(cat "$WORK/show")"
-says 'the WIPE IS IN DOUBT for 1 device'
+was_shown 'the WIPE IS IN DOUBT for 1 device'
 certify PF0LATER
-says 'What went wrong with 1 device'
-says 'with an erasure in doubt'
+was_shown 'What went wrong with 1 device'
+was_shown 'with an erasure in doubt'
 trac alpha proof --devices "$WORK/list" --name Mairie --out "$WORK/again" --pending --json \
 	>"$WORK/show"
-says '"erased": 0'
+was_shown '"erased": 0'
 
 say "of two disks one is erased: each line says which, and the page of the other tells of no erasure"
 pc=(serial=PF0TWICE maker=Lenovo)
@@ -163,8 +160,8 @@ rec alpha data_erased 13 "${pc[@]}" medium=WDFIRST1:ssd "${wipe[@]}"
 rec alpha data_erased 14 medium=WDTHIRD3:hdd level=clear technique=overwrite tool=nwipe \
 	verification=full result=success
 plain PF0TWICE
-says 'Disk WDFIRST1: erased on 2026-03-13'
-says 'Disk WDOTHER2: NO VALID WIPE, to be erased'
+was_shown 'Disk WDFIRST1: erased on 2026-03-13'
+was_shown 'Disk WDOTHER2: NO VALID WIPE, to be erased'
 says_wrapped 'no report attached (disk WDFIRST1)'
 says_wrapped 'no report attached (disk WDTHIRD3)'
 plain WDOTHER2
@@ -188,14 +185,14 @@ rec alpha identified 20 "${pc[@]}" device_type=laptop medium=WDALONE1:ssd
 rec alpha upgraded 21 "${pc[@]}" component=disk before_bytes=0 after_bytes=1TB part=new \
 	medium=WDFRESH1:ssd
 plain PF0ALONE
-says 'Disk WDALONE1: erased on 2026-03-13'
-says 'Disk WDFRESH1: came new, without data'
-says 'not yet (its test is not recorded)'
+was_shown 'Disk WDALONE1: erased on 2026-03-13'
+was_shown 'Disk WDFRESH1: came new, without data'
+was_shown 'not yet (its test is not recorded)'
 plain WDALONE1
 begins 'DISK WDALONE1, SSD: erased on 2026-03-13'
 grep -q '^2026-03-20 .*: erased on 2026-03-13$' "$WORK/show" || fail "its stay: $(cat "$WORK/show")"
 trac alpha show --json WDALONE1 >"$WORK/show"
-says '"verified": true'
+was_shown '"verified": true'
 
 say "a loose disk: the first lines say what it is, where, and whether, when and by whom it was erased"
 rec alpha data_erased 13 medium=WDLOOSE1:other "${wipe[@]}"
@@ -218,41 +215,41 @@ fails() { # SERIAL FAILED WIPED RESULT: one disk of a device is not wiped, anoth
 	rec alpha data_erased 12 serial="$1" maker=Lenovo "medium=$3" "${over[@]}" result=success
 	rec alpha tested 13 serial="$1" maker=Lenovo "${tests[@]}"
 	certify "$1"
-	says 'with a failed erasure'
+	was_shown 'with a failed erasure'
 	trac alpha show --json "$1" >"$WORK/show"
-	says '"data": "failed"'
+	was_shown '"data": "failed"'
 	plain "$1"
-	says 'May be called "refurbished": no'
+	was_shown 'May be called "refurbished": no'
 }
 fails PF0FAIL1 :ssd WD-WX1234567:hdd failure
-says 'Disk WD-WX1234567: erased on 2026-03-12'
-says '1 more disk (SSD, no serial): ERASURE FAILED'
+was_shown 'Disk WD-WX1234567: erased on 2026-03-12'
+was_shown '1 more disk (SSD, no serial): ERASURE FAILED'
 fails PF0FAIL2 :hdd :ssd failure
-says 'Disk (hard disk, no serial): ERASURE FAILED'
-says '1 more disk (SSD, no serial): erased on 2026-03-12'
+was_shown 'Disk (hard disk, no serial): ERASURE FAILED'
+was_shown '1 more disk (SSD, no serial): erased on 2026-03-12'
 fails PF0FAIL3 :other:33MB :nvme:67MB partial
-says '33 MB, no serial): ERASURE FAILED'
+was_shown '33 MB, no serial): ERASURE FAILED'
 
 say "a phone has data, but no disk"
 rec alpha received 22 imei=356938035643809 origin=external donor_type=company device_type=smartphone
 show alpha show 356938035643809
 begins 'SMARTPHONE, IMEI 356938035643809'
-says 'Données : aucun effacement enregistré'
+was_shown 'Données : aucun effacement enregistré'
 show alpha show --detail 356938035643809
-says "type de donateur : entreprise, type : smartphone"
+was_shown "type de donateur : entreprise, type : smartphone"
 
 rec alpha data_erased 23 imei=356938035643809 medium.type=emmc level=clear technique=factory_reset \
 	tool=manual verification=no_verification result=success
 plain 356938035643809
-says 'Storage: erased on 2026-03-23, not verified'
+was_shown 'Storage: erased on 2026-03-23, not verified'
 
 say "why the system refuses is said in French, too"
 LC_ALL='' LC_MESSAGES=fr_FR.UTF-8 trac alpha import "$WORK/nowhere" >"$WORK/show" 2>&1 &&
 	fail "a folder that is not there is imported"
-says 'fichier ou dossier introuvable'
+was_shown 'fichier ou dossier introuvable'
 LC_ALL='' LC_MESSAGES=fr_FR.UTF-8 trac alpha record stocked "${pc[@]}" place=shop date=2096-03-04 \
 	>"$WORK/show" 2>&1 && fail "an event of the far future is recorded"
-says '04/03/2096 12:00 est dans le futur'
+was_shown '04/03/2096 12:00 est dans le futur'
 
 say "data that left stand first, in red on a terminal, in a terminal's width"
 rec alpha identified 23 serial=PF0GIVEN maker=Lenovo device_type=laptop medium=WDGIVEN1:hdd
@@ -282,7 +279,7 @@ rec alpha returned 23 "${own[@]}" reason=after_sales
 rec alpha repaired 24 "${own[@]}" operation=battery result=success
 rec alpha made_available 25 "${own[@]}" "${to[@]}" beneficiary="$code" to_owner=yes
 plain PF0OWN
-says 'The disks contain the files of the user, who got the device back'
+was_shown 'The disks contain the files of the user, who got the device back'
 ! grep -q ALARM "$WORK/show" || fail "an alarm: $(cat "$WORK/show")"
 
 say "an answer about another device is refused, however well it is proved"
@@ -294,6 +291,6 @@ PIDS+=($!)
 wait_for 20 "the liar answers" test -S "$WORK/liar/tracd.sock"
 rec alpha identified 25 serial=5CG8123XYZ maker=HP device_type=laptop
 if trac liar show 5CG8123ABC >"$WORK/show" 2>&1; then fail "it is shown: $(cat "$WORK/show")"; fi
-says 'the answer is about "5CG8123XYZ"'
+was_shown 'the answer is about "5CG8123XYZ"'
 trac liar show 5CG8123XYZ >/dev/null || fail "the true answer is refused"
 check_all

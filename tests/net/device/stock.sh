@@ -2,10 +2,7 @@
 # trac stock: what a workshop has on its shelves, by stage and age, and nothing that has left.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 # event NAME KIND SERIAL DAY FIELD=VALUE...

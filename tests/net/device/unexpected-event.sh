@@ -3,10 +3,7 @@
 # cannot be read as "broken". Its name in JSON stays out_of_order.
 # area: device
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_left
 
 make_authority

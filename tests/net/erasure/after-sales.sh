@@ -2,10 +2,7 @@
 # A device that comes for repair keeps its user's files, and goes back without an alarm.
 # area: erasure
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 donor=35600000000048
 given=(mode=donation recipient_type=final_user public=low_income department=31)

@@ -2,11 +2,7 @@
 # trac reassess finds the certificates that 1.4.0 got wrong, and one answer repairs a true one.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 
 open_stored changed-disks 1.4.0

@@ -2,11 +2,7 @@
 # After a change of disks, buyers and donors each get their own fact, and the old disk stays a task.
 # area: erasure
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 START_HUB=start_public_hub network lac pont
 WIPE=(technique=overwrite tool=nwipe verification=full result=success)

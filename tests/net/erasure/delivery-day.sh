@@ -2,10 +2,7 @@
 # A delivery note has the day and the price of the hand-over, whenever it is printed.
 # area: erasure
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 record() { exits 0 trac shop record "$1" serial=5CG0NOTE01 maker=HP date="$2" "${@:3}"; }

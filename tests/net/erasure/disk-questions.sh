@@ -3,10 +3,7 @@
 # signs the same fields for an answer, and none signs a number or a citation without one.
 # area: erasure
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

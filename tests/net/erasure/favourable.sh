@@ -2,10 +2,7 @@
 # No form proposes or remembers an answer that makes a device count as erased.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

@@ -2,11 +2,7 @@
 # A wipe that a wrong clock has dated in the future does not hide a later failure.
 # area: erasure
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/clocks.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/clocks.bash
 
 data_is() { json_matches ".devices[0].data == \"$3\"" trac "$1" show "$2" --json; }

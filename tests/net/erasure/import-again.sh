@@ -2,11 +2,7 @@
 # trac import --again adds the disks and failures that the imports of version 0.3.0 left out.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/erasure/reports.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/erasure/reports.bash
 
 open_stored overlooked-disks 0.3.0

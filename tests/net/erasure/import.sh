@@ -2,11 +2,7 @@
 # An import records unwiped disks and failed wipes before any question; only a success may wait.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/erasure/reports.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/erasure/reports.bash
 confirming wrong_reason
 

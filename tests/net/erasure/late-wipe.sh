@@ -2,10 +2,7 @@
 # A wipe after a departure does not show that the device left erased, with or without an inventory.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming already_gone unknown_recipient
 
 month=0

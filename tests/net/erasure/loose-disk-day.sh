@@ -2,10 +2,7 @@
 # An erasure counts from the day on which a loose disk came, as it does for a computer.
 # area: erasure
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 record() { exits 0 trac shop record "$1" medium.serial="$2" medium.type=hdd date="2026-03-$3" "${@:4}"; }

@@ -3,11 +3,7 @@
 # changes of disks still end with a certificate.
 # area: erasure
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/erasure/reports.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/erasure/reports.bash
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

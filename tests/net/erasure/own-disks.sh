@@ -3,13 +3,8 @@
 # without serial numbers of disks means the disk that the device came with.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
-# shellcheck source=tests/net/erasure/desktops.bash
 . tests/net/erasure/desktops.bash
 
 # inventories SERIAL EXPECTED: compares the disks of each inventory, as in "A B, C"

@@ -3,11 +3,7 @@
 # prints for the right disk repairs each of them.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 SWAPPED=5CG1000AA1 SAME_DAY=5CG2000BB2 LATE_DISK=5CG3000CC3 TWO_DISKS=5CG4000DD4
 UNWIPED=5CG5000EE5 REPORTED=5CG8000HH8

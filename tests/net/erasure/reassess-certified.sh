@@ -3,11 +3,7 @@
 # came back.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 confirming wrong_reason
 WEAK=5CG1000AA1 LENT=5CG2000BB2 GIVEN=5CG3000CC3 REPAIRED=5CG4000DD4 PARTNER=5CG5000EE5

@@ -2,10 +2,7 @@
 # A return without a time does not make a device appear erased.
 # area: erasure
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 # record ACTION SERIAL DAY FIELD...

@@ -2,11 +2,7 @@
 # A workshop whose line has gone silent makes no certificate, unless it is told to.
 # area: erasure
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 
 network lac

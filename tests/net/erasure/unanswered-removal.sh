@@ -3,11 +3,7 @@
 # disk came out?" has its result.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 
 on() { exits 0 trac lac record "$3" "$1" "date=2026-03-$2" "${@:4}"; }

@@ -2,10 +2,7 @@
 # No data is reported gone while a wipe may have been that of another disk.
 # area: erasure
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming foreign_disk
 
 # record ACTION SERIAL DAY FIELD...

@@ -2,10 +2,7 @@
 # After an upgrade, a workshop is told which devices have lost the state "erased".
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 donor=35600000000048
 node=shop

@@ -2,11 +2,7 @@
 # Every entrance of an import asks a person "which disk?", but only if a wipe can mean several.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/erasure/reports.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/erasure/reports.bash
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

@@ -2,11 +2,7 @@
 # The upgrade steps find a wipe to which 1.4.0 has added the number of the wrong disk.
 # area: erasure
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 pc=5CG1000AA1
 

@@ -2,10 +2,7 @@
 # trac export: many devices or events, as JSON lines, CSV, a workbook and the table of a partner.
 # area: export
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 DONOR=21310395500018
@@ -14,11 +11,11 @@ event() {
 	trac "$1" record --quiet --kind "$2" "serial=$3" maker=HP "date=2026-$4" "${@:5}"
 }
 exported() { trac alpha export "$@" 2>"$WORK/err" || fail "export $*: $(cat "$WORK/err")"; }
-# refused TEXT ARGUMENT...
-refused() {
+# export_fails TEXT ARGUMENT...
+export_fails() {
 	local text=$1
 	shift
-	if trac alpha export "$@" >"$WORK/out" 2>&1; then fail "not refused: export $*"; fi
+	if trac alpha export "$@" >"$WORK/out" 2>&1; then fail "not export_fails: export $*"; fi
 	grep -qF -- "$text" "$WORK/out" || fail "export $*: $(cat "$WORK/out")"
 }
 # is WHAT WANTED GOT
@@ -66,14 +63,14 @@ PY
 say "by lot, month and member; all that is known when nothing is chosen"
 count() { exported "$@" | wc -l; }
 is "a lot" 2 "$(count devices --lot mairie-1)"
-knows_all() { [ "$(count devices)" = 4 ]; }
-wait_for 30 "alpha knows the device of beta" knows_all
+has_all_devices() { [ "$(count devices)" = 4 ]; }
+wait_for 30 "alpha knows the device of beta" has_all_devices
 is "April" 2 "$(count devices --from 2026-04)"
 is "events of April" 2 "$(count events --from 04/2026 --to 2026-04)"
 is "a member" 3 "$(count devices --member alpha)"
 is "another one" 1 "$(count devices --member beta)"
-refused 'knows no device that matches' devices --member beta --lot MAIRIE-1
-refused 'knows no device that matches' devices --from 2025-01 --to 2025-02
+export_fails 'knows no device that matches' devices --member beta --lot MAIRIE-1
+export_fails 'knows no device that matches' devices --from 2025-01 --to 2025-02
 
 say "the table of a partner: exactly his titles, our values in his words"
 printf '%s\r\n' '"N° de série";Marque;RAM (Go);"Disque
@@ -94,18 +91,18 @@ exported devices --donor $DONOR --as nord | cmp - "$WORK/audit.csv"
 say "what a template asks for exists, or the nearest is named"
 template() { printf 'A,B\nserial,%s\n%s' "$1" "${2-}" >"$WORK/wrong.csv"; }
 template graded.grad
-refused 'closest name is "graded.grade"' devices --as "$WORK/wrong.csv"
+export_fails 'closest name is "graded.grade"' devices --as "$WORK/wrong.csv"
 template auditd.decision
-refused 'closest name is "audited.decision"' devices --as "$WORK/wrong.csv"
+export_fails 'closest name is "audited.decision"' devices --as "$WORK/wrong.csv"
 template received.operator
-refused 'is personal data' devices --as "$WORK/wrong.csv"
+export_fails 'is personal data' devices --as "$WORK/wrong.csv"
 template memory_bytes/TB
-refused 'unknown suffix' devices --as "$WORK/wrong.csv"
+export_fails 'unknown suffix' devices --as "$WORK/wrong.csv"
 template audited.decision ',oui'
-refused 'not a list of translations' devices --as "$WORK/wrong.csv"
+export_fails 'not a list of translations' devices --as "$WORK/wrong.csv"
 printf 'A,B\n' >"$WORK/wrong.csv"
-refused 'has no second line' devices --as "$WORK/wrong.csv"
-refused 'no such format or template' devices --as lacolecte
+export_fails 'has no second line' devices --as "$WORK/wrong.csv"
+export_fails 'no such format or template' devices --as lacolecte
 [ ! -e "$WORK/alpha/export/wrong.csv.part" ] || fail "a part is left"
 
 say "text stays text: in CSV no formula, in a workbook zeros in front"
@@ -146,7 +143,7 @@ except (ImportError, OSError):
 else:
     jsonschema.Draft7Validator(schema).validate(document)
 PY
-refused 'EPCIS describes events' devices --as epcis
+export_fails 'EPCIS describes events' devices --as epcis
 
 say "a wipe that failed its verification has erased nothing"
 event alpha data_erased 00123453 03-14 medium.serial=S4EUNX0M713 medium.type=ssd level=purge \
@@ -186,7 +183,7 @@ assert [(r["trimestre"], r["flux_a_convenir"], r["poids"], r["reemploi_kg"]) for
     ("2026-T1", "ECR", "estime", "1,650")], rows
 assert "Boavizta" in rows[0]["source_poids"], rows
 PY
-refused 'cannot write JSON or EPCIS' reuse --as epcis
+export_fails 'cannot write JSON or EPCIS' reuse --as epcis
 exported reuse "${quarter[@]}" -o "$WORK/quarter.xlsx" >/dev/null
 unzip -p "$WORK/quarter.xlsx" xl/worksheets/sheet1.xml >"$WORK/sheet"
 for cell in G2 H2 I2 L2; do
@@ -204,9 +201,9 @@ has '"1";"2,050";"estime";"pesés chez nous";"1,900"'
 printf 'type,grams,since,source\ntablet,500,2026-01,us\n' >"$weights"
 has '"1";"0,000";"incomplet";"";"1,900"'
 printf 'type,grams,since,source\nlaptop,2000,2026-01\n' >"$weights"
-refused 'line 2: expected a device type, its weight' reuse
+export_fails 'line 2: expected a device type, its weight' reuse
 printf 'type,grams,since,source\nlaptop,heavy,2026-01,us\n' >"$weights"
-refused 'usual-weights.csv: line 2' reuse
+export_fails 'usual-weights.csv: line 2' reuse
 event alpha identified 00123451 03-21 device_type=laptop weight_grams=2140
 rm "$weights"
 has '"1";"2,140";"pese";"";"1,900"'

@@ -3,10 +3,7 @@
 # his inventory, as a file and by the REST interface, 50 at a time; a second run changes nothing.
 # area: export
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris COLUMNS=100
 unset http_proxy https_proxy
 

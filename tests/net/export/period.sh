@@ -3,10 +3,7 @@
 # certificate or delivery note for a list never omits an entry silently.
 # area: export
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha --commune 31555

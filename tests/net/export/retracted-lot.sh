@@ -3,10 +3,7 @@
 # another donor. The export of the first lot agrees with its stock.
 # area: export
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 FIRST=55208131766522 SECOND=21310395500018
 # arrive SERIAL LOT DONOR

@@ -2,11 +2,7 @@
 # A round of tracd-sql leaves unchanged rows alone, and a locked table is an alert until it is free.
 # area: export
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/bench/postgres.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/bench/postgres.sh
 if [ ! -x "$BIN/tracd-sql" ] || [ ! -x "$PG_BIN/postgres" ]; then
 	say "missing: postgresql or libpq-dev"

@@ -4,15 +4,10 @@
 # was restored from a backup. A database that is absent or locked holds up nobody.
 # area: export
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
 confirming never_received not_counted
 
-# shellcheck source=tests/net/export/postgres.bash
 . tests/net/export/postgres.bash
 sql_start() {
 	"$BIN/tracd-sql" --home "$WORK/hub" 2>>"$WORK/hub/sql.log" &

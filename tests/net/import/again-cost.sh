@@ -2,10 +2,7 @@
 # Importing a list again sends at most twice as many messages to tracd as the first import.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 installed strace || { say "missing: strace"; exit 0; }
 
 make_authority

@@ -3,10 +3,7 @@
 # comes, stays one device when it does, and its donor is told so.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC COLUMNS=100
 # The clock dates a scanned arrival, which must be in the year of the other events.
 set_date 2026-12-01

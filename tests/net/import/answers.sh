@@ -2,10 +2,7 @@
 # The laws of answers and doubts about a workshop's own list: see answers.py.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # laws NODE PART: runs a part of answers.py
 laws() { python3 -B tests/net/import/answers.py "$BIN/trac" "$WORK/$1" "$WORK" "$2"; }

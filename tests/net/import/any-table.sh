@@ -2,10 +2,7 @@
 # Any table of devices reaches the dialogue. Columns share a field, and sheets are chosen once.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export COLUMNS=100
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

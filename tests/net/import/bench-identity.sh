@@ -4,10 +4,7 @@
 # serial. What contradicts is never one disk, and never "erased".
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 export TZ=UTC
 

@@ -2,10 +2,7 @@
 # Files of wiping benches and donors that were once misread. No case may end in a false "erased".
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived already_gone
 export TZ=Europe/Paris
 

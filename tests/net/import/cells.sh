@@ -2,10 +2,7 @@
 # An optional cell never blocks an arrival, and a text without identifiers is not a list.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha --commune 31555

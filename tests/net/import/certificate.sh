@@ -3,10 +3,7 @@
 # kept beside the event. A word for a result that nobody knows waits for a person, too.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris COLUMNS=100
 
 make_authority

@@ -2,10 +2,7 @@
 # The order of day and month is decided once for each column, and is asked for when it is ambiguous.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 make_authority

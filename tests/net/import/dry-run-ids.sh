@@ -2,11 +2,7 @@
 # A dry run reads a list whose rows have the ids of another program.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 printf '%s\n' 'kind,id,serial,maker,donor_type,device_type,date' \

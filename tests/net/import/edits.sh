@@ -3,10 +3,7 @@
 # usage: edits.sh [SEED [LAYOUT...]]    a seed alone runs all layouts
 # area: import
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 for node in shop fresh; do
 	trac $node init standalone --name shop --commune 31555 >/dev/null

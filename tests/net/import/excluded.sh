@@ -2,10 +2,7 @@
 # A disk that nwipe was told to exclude still holds data, unless it is the boot drive of ShredOS.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 
 make_authority

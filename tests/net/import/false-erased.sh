@@ -2,11 +2,7 @@
 # No column, default or hidden disk makes an unwiped computer count as erased.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 list() { printf '%s\n' "$@" >"$WORK/list.csv"; }

@@ -2,17 +2,8 @@
 # A full disk during an import of wipe reports is an error, and no question for a person.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-if [ -z "${SMALL_DISK:-}" ]; then
-	if ! unshare -rm true 2>/dev/null; then
-		echo "not possible: this machine gives no mount namespaces"
-		exit 0
-	fi
-	SMALL_DISK=1 exec unshare -rm tests/net/import/full-disk.sh
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --map-root-user --mount
 
 mkdir "$WORK/shop"
 mount -t tmpfs -o size=64m,mode=700 none "$WORK/shop"

@@ -3,14 +3,11 @@
 # beside the repository, or where TRAC_CASES says. Each is read right, or waits for its true reason.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
+. "$(dirname "$0")/../begin.bash"
 cases=$(cd "${TRAC_CASES:-../shared/data/cases}" 2>/dev/null && pwd) || {
 	echo "missing: ../shared/data/cases"
 	exit 0
 }
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
 export TZ=Europe/Paris COLUMNS=100
 
 make_authority
@@ -24,7 +21,7 @@ import() {
 	(cd "$folder" && trac alpha import "$@") >"$WORK/out" 2>&1 </dev/null || got=$?
 	[ "$got" = "$code" ] || fail "import $*: exit $got, not $code: $(cat "$WORK/out")"
 }
-says() { grep -qF -- "$1" "$WORK/out" || fail "$folder: no \"$1\" in: $(cat "$WORK/out")"; }
+output_has() { grep -qF -- "$1" "$WORK/out" || fail "$folder: no \"$1\" in: $(cat "$WORK/out")"; }
 has() {
 	trac alpha show --json "$1" >"$WORK/show" || fail "nothing is shown of $1"
 	grep -q -- "$2" "$WORK/show" || fail "$1 has no $2: $(cat "$WORK/show")"
@@ -56,7 +53,7 @@ for folder in "$cases"/*/; do
 		import 65 .
 		has 5CG8TSTBL1 '"data": "erased"'
 		has 5CG8TSTBL2 '"data": "failed"'
-		says 'Blancco CSV 2 wipes need review'
+		output_has 'Blancco CSV 2 wipes need review'
 		hasnt 5CG8TSTBL4
 		import 0 --own-disks blancco.csv
 		has 5CG8TSTBL3 '"data": "erased"'
@@ -67,18 +64,18 @@ for folder in "$cases"/*/; do
 	board-replaced)
 		import 0 --date 2026-11-01 1
 		import 65 --date 2026-11-21 2
-		says 'same chassis serial number as the known device PF0TSTMB'
+		output_has 'same chassis serial number as the known device PF0TSTMB'
 		;;
 	disk-list-as-devices)
 		import 65 --date 2026-11-20 --map r.map disques.csv
-		says 'looks like a disk'
+		output_has 'looks like a disk'
 		hasnt W62TSTPD3
 		;;
 	dock-serial-equal-disks)
 		import 65 1
 		accept lundi serial=5CG8TSTDO1 maker=HP
 		import 65 2
-		says 'was read through USB'
+		output_has 'was read through USB'
 		has 5CG8TSTDO1 '"data": "failed"'
 		;;
 	ereuse-of-today)
@@ -95,17 +92,17 @@ for folder in "$cases"/*/; do
 	folder-again-without-date)
 		import 65 --date 2026-11-20 .        # the README waits
 		import 65 .
-		says 'with nothing new: 4'
-		says ': trac show 5CG8TSTGR2'
+		output_has 'with nothing new: 4'
+		output_has ': trac show 5CG8TSTGR2'
 		;;
 	fwupd-json)
 		import 65 --date 2026-11-20 .
-		says 'fwupd.json unknown as'
+		output_has 'fwupd.json unknown as'
 		has PF0TSTFW identified
 		;;
 	hdparm-and-erase)
 		import 65 --date 2026-11-20 .
-		says '(method: SECURITY_ERASE), but gives too few details'
+		output_has '(method: SECURITY_ERASE), but gives too few details'
 		has 5CG8TST0H1 BTLA0TST0002256
 		;;
 	hp-family-as-serial)
@@ -116,7 +113,7 @@ for folder in "$cases"/*/; do
 		;;
 	nwipe-sanitize)
 		import 0 --own-disks nwipe_log.txt
-		says 'events: 1 newly recorded'
+		output_has 'events: 1 newly recorded'
 		;;
 	nwipe-verify-died)
 		import 0 --own-disks nwipe.log
@@ -125,11 +122,11 @@ for folder in "$cases"/*/; do
 	typed-then-inventory)
 		import 0 --map r.map typed.csv
 		import 65 --date 2026-11-14 dmidecode.txt
-		says 'resembles 5CG8TST0TZ, which was typed by hand'
+		output_has 'resembles 5CG8TST0TZ, which was typed by hand'
 		;;
 	xml-ansi)
 		import 65 --date 2026-11-20 .        # the README waits
-		says 'events: 1 newly recorded'
+		output_has 'events: 1 newly recorded'
 		has 5CG6TSTVX 'HP EliteBook 850 G3 Foë Mäsä-Guçfâsî'
 		;;
 	*) fail "nobody has said here what is right for $folder" ;;

@@ -3,10 +3,7 @@
 # together. Some logs fail, raise a question, or contradict their device's history.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 LOG=$(<tests/vectors/benches/shredos-stick/nwipe_log_20261201-100000.txt)
 RANDOM=159
 

@@ -2,10 +2,7 @@
 # Text that is no serial number is not recorded as one, and an NVMe disk's EUI finds its serial.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 
 make_authority

@@ -4,10 +4,7 @@
 # cannot be assigned wait for a decision.
 # area: import
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 export TZ=UTC
 

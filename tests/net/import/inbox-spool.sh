@@ -3,11 +3,7 @@
 # shows on its device at once. The inbox is in backups, is reached by an erasure, and is bounded.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/import/inbox.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/import/inbox.bash
 late_clock || exit 0
 

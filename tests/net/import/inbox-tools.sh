@@ -3,10 +3,7 @@
 # doc/import.md: Debian's two inventory agents, BusyBox's wget, and lftp with a real sshd.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/environment.bash
-. tests/environment.bash
+. "$(dirname "$0")/../begin.bash"
 
 # The agents' packages enable services when they are installed, so they are only unpacked.
 AGENTS=${XDG_CACHE_HOME:-$HOME/.cache}/tracd/agents
@@ -15,22 +12,16 @@ unpack_agents() (
 		with_real_clock apt-get -q download fusioninventory-agent ocsinventory-agent &&
 		for package in *.deb; do dpkg -x "$package" tree; done && mv -T tree "$AGENTS"
 )
-# The tools run in a network namespace, in which they can reach only this test's servers.
-if [ "${1:-}" != inside ]; then
-	[ -d "$AGENTS" ] || unpack_agents &>/dev/null || true
-	if [ -d "$AGENTS" ] && type busybox lftp /usr/sbin/sshd &>/dev/null &&
-		unshare --net --mount --uts true 2>/dev/null; then
-		exec unshare --net --mount --uts tests/net/import/inbox-tools.sh inside
-	fi
-	echo "missing: the inventory agents, busybox, lftp, sshd, or the right to make namespaces"
+[ -d "$AGENTS" ] || unpack_agents &>/dev/null || true
+if [ ! -d "$AGENTS" ] || ! installed busybox lftp /usr/sbin/sshd; then
+	say "missing: the inventory agents, busybox, lftp or sshd"
 	exit 0
 fi
+# The tools can reach only this test's servers.
+enter_namespaces --net --mount --uts
 busybox ip link set lo up
 busybox ip address add 10.9.0.1/24 dev lo
 busybox hostname pc-kowalczyk
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/import/inbox.bash
 . tests/net/import/inbox.bash
 
 make_authority

@@ -2,13 +2,8 @@
 # POST and PUT /reports answer 200 only for a report that is stored, and limit what they accept.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
-# shellcheck source=tests/net/import/inbox.bash
 . tests/net/import/inbox.bash
 
 make_authority

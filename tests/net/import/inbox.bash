@@ -1,6 +1,5 @@
 # shellcheck shell=bash
 # Helpers for the tests of the inbox of the node "shop". Source it after lib.sh.
-# shellcheck source=tests/net/erasure/reports.bash
 . tests/net/erasure/reports.bash
 
 inbox_is() { assert_json "$1" trac shop inbox --json; }

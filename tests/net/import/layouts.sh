@@ -2,10 +2,7 @@
 # One kind of history in twenty layouts: see layouts.py for the laws.
 # area: import
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

@@ -2,10 +2,7 @@
 # A list that is imported again records nothing new. Nor does another date make another arrival.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

@@ -3,10 +3,7 @@
 # questions, workbooks and exports of other programs are read, and bad rows wait for a decision.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received not_arrived
 export TZ=UTC COLUMNS=100
 

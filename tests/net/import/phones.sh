@@ -2,18 +2,14 @@
 # An IMEI identifies a phone, and the wipe of one phone never counts for another.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/import/phones.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/import/phones.bash
 
 make_authority
 make_node workshop alpha --commune 31555
 start alpha
 printf 'kind=received\ndonor_type=company\n' >"$WORK/map"
-receive() { trac alpha import --map "$WORK/map" --date "${DAY:-2025-03-03}" "$@" </dev/null; }
+import_list() { trac alpha import --map "$WORK/map" --date "${DAY:-2025-03-03}" "$@" </dev/null; }
 report() {
 	blancco "$@" >"$WORK/report.xml"
 	trac alpha import "$WORK/report.xml" </dev/null
@@ -36,7 +32,7 @@ $(imei 5);;Apple;iPhone;ON;oui
 *F4GTST806N72*;356938035700105;Apple;iPhone;peut-être;
 étiquette arrachée;$(imei 7);Apple;iPhone;;
 EOF
-says "recorded: 6," receive --sensitivity personal_data --donor 21310395500018 "$WORK/list.csv"
+says "recorded: 6," import_list --sensitivity personal_data --donor 21310395500018 "$WORK/list.csv"
 for text in 'column IMEI: 1' 'column iCloud: 1' 'locked: 1'; do
 	grep -q "$text" "$WORK"/{out,err} || fail "the summary lacks: $text"
 done
@@ -52,7 +48,7 @@ trac alpha record -q unlocked "imei=$(imei 5)" date=2025-03-04
 	printf '%s;%s;05/03/2025\n' "$(imei 1)" oui "$(imei 2)" non "$(imei 4)" échec "$(imei 5)" x
 } >"$WORK/resets.csv"
 says "not wiped or reset yet: 1" trac alpha import "$WORK/resets.csv" </dev/null
-DAY=2025-03-08 says "already received on another day" receive --donor 21310395500018 "$WORK/list.csv"
+DAY=2025-03-08 says "already received on another day" import_list --donor 21310395500018 "$WORK/list.csv"
 data_is alpha "$(imei 1)" below_level
 data_is alpha "$(imei 5)" erased
 data_is alpha "$(imei 2)" unknown
@@ -91,10 +87,10 @@ says "$(imei 4)" pdftotext "$WORK"/papers/*.pdf -
 say "phones with one serial number wait, and stay apart"
 printf 'N° de série;IMEI;Marque;Type\n' >"$WORK/twins.csv"
 printf 'LGC55501;%s;Logicom;Smartphone\n' "$(imei 11)" "$(imei 12)" >>"$WORK/twins.csv"
-refused 65 "also belongs to a phone" receive "$WORK/twins.csv"
+refused 65 "also belongs to a phone" import_list "$WORK/twins.csv"
 trac alpha record -q reset LGC55501 result=success date=2025-03-05
 sed "s/$(imei 11)/$(imei 13)/; \$d" "$WORK/twins.csv" >"$WORK/third.csv"
-refused 65 "also belongs to a phone" receive "$WORK/third.csv"
+refused 65 "also belongs to a phone" import_list "$WORK/third.csv"
 accept_all
 in_stock 9
 assert_json "any(.devices[]; .device == \"$(imei 12)\")" trac alpha stock --json

@@ -3,10 +3,7 @@
 # command records the arrivals of new rows, and repeats none of the others.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # rows FIRST LAST
 rows() { seq -f '5CG1%03g0AA;HP;portable;13/03/2021;20/02/2026;Donné' "$1" "$2"; }

@@ -2,10 +2,7 @@
 # A register of 900 devices gives the true numbers after one command, and after each correction.
 # area: import
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

@@ -2,10 +2,7 @@
 # A later import takes a tick back, asks about a row that is used again, and invents no step.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming already_gone
 export COLUMNS=100
 

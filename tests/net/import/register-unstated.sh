@@ -3,10 +3,7 @@
 # imported with such values still records nothing new.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 import() { trac "$node" import --map "$WORK/map" "$WORK/list.csv" --json </dev/null; }
 # signs SERIAL FIELD VALUES: the device's events have those values of the field

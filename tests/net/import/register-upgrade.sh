@@ -2,10 +2,7 @@
 # A register that 1.3.0 imported records nothing new, and its guessed wipes can be corrected.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 import() { trac shop import --map "$WORK/map" "$WORK/$1.csv" "${@:2}" </dev/null; }
 data_is() { assert_json ".devices[0].data == \"erased\" | . == $2" trac shop show "$1" --json; }

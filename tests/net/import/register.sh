@@ -2,11 +2,7 @@
 # A workshop's own list asks once, invents nothing, and leaves other records as they are.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 export COLUMNS=100
 

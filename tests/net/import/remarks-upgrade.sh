@@ -3,11 +3,7 @@
 # report asks about the remark, and the answer replaces that event.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/import/remarks.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/import/remarks.bash
 
 open_stored remarks 1.5.0

@@ -1,8 +1,6 @@
 # shellcheck shell=bash
 # Helpers for the tests of Blancco's remarks at the node "shop". Source it after lib.sh.
-# shellcheck source=tests/net/erasure/reports.bash
 . tests/net/erasure/reports.bash
-# shellcheck source=tests/net/import/phones.bash
 . tests/net/import/phones.bash
 
 # remark_report SERIAL CHASSIS REMARK...: writes $WORK/SERIAL.xml. The computer has successfully

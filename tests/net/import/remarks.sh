@@ -3,13 +3,8 @@
 # One answer applies to all equal remarks, at every entrance, until it is undone.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
-# shellcheck source=tests/net/import/remarks.bash
 . tests/net/import/remarks.bash
 
 make_authority

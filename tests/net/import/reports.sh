@@ -4,10 +4,7 @@
 # usage: [SEED=N] [DRAWS=N] reports.sh
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 make_authority

@@ -2,11 +2,7 @@
 # A row that waits in review accepts a reference, as the import does.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 arrive 5CG8301AAA 1 -q

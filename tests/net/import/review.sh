@@ -3,10 +3,7 @@
 # tells later needs no decision any more, and in a terminal what is missing is asked.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 export TZ=UTC
 bench=tests/vectors/bench
@@ -208,8 +205,8 @@ say "what was recorded of the wrong device is taken back, and accepted anew"
 person 4C53MISREAD1234 PF2LOOSE -- review --accept "$item"
 said 'other disks, which are in the device 5CG7TEST0V'
 said 'in the device PF2LOOSE'
-refused() { ! trac alpha review --accept "$item" "$@" 2>"$WORK/err" || fail "accepted twice"; }
-refused device=5CG7TEST0V medium.serial=4C530001234567891234
+cannot_accept() { ! trac alpha review --accept "$item" "$@" 2>"$WORK/err" || fail "accepted twice"; }
+cannot_accept device=5CG7TEST0V medium.serial=4C530001234567891234
 grep -q 'has already been accepted or dismissed' "$WORK/err" || fail "$(cat "$WORK/err")"
 trac alpha status >"$WORK/out"
 said '1 imported item needs a decision'
@@ -223,7 +220,7 @@ trac alpha review >"$WORK/out"
 said "^ *$item .*its event was taken back"
 trac alpha review --accept "$item" device=5CG7TEST0V medium.serial=4C530001234567891234 >/dev/null
 wiped 4C530001234567891234 5CG7TEST0V || fail "it is not told: $(cat "$WORK/show")"
-refused device=5CG7TEST0V medium.serial=4C530001234567891234
+cannot_accept device=5CG7TEST0V medium.serial=4C530001234567891234
 sed 's/WX71A5512345/WX71A5512999/' "$bench/vm-elitebook/hdparm-I-sda.txt" >"$WORK/disk.txt"
 touch -d 2026-11-20T10:00:00Z "$WORK/disk.txt"
 import "$WORK/disk.txt"

@@ -3,11 +3,7 @@
 # A register takes its donor from the mapping. A partition's identifier is no serial number.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/erasure/reports.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/erasure/reports.bash
 
 make_authority

@@ -3,10 +3,7 @@
 # join two records, and part them.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 export TZ=Europe/Paris COLUMNS=100
 

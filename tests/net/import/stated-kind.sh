@@ -2,10 +2,7 @@
 # A kind that the mapping states wins over what the dates and statuses of a list suggest.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 kinds() { trac "$1" export events -q | jq -rs '[.[].kind] | unique | join(" ")'; }
 # imports_as KIND TITLES CELLS: imports a row with these further columns at a new workshop

@@ -2,10 +2,7 @@
 # A serial number that a released version stored stays usable, even if a new one like it is refused.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 cyrillic=$'5\xd0\xa1G8TSTID2' disk=$'S3\xce\x91TSTID2' phrase='étiquette arrachée'
 

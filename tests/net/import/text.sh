@@ -2,10 +2,7 @@
 # Every imported file gives the text that its user sees, whatever its encoding or its format.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop

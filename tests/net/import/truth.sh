@@ -1,13 +1,10 @@
 #!/usr/bin/env bash
 # Law: with true answers, a random history gives its true indicators and alarms in every layout, or
-# the import fails with a cause. A list that 1.6.0 has imported records nothing twice.
+# the import fails with a cause. A list that 2.0.0 has imported records nothing twice.
 # usage: truth.sh [SEED [LISTS]]
 # area: import
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 need_released
 export SEED=${1:-1} WORK
 
@@ -19,7 +16,7 @@ done
 start shop
 truth shop new "${2:-48}"
 
-say "lists of 1.6.0"
+say "lists of 2.0.0"
 BIN=$RELEASED start upgraded
 BIN=$RELEASED truth upgraded first 12
 stop upgraded

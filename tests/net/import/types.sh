@@ -3,11 +3,7 @@
 # A new import also restores a failed wipe that 1.5.0 lost.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/import/types.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/import/types.bash
 export COLUMNS=100
 

@@ -3,11 +3,7 @@
 # zone does not erase the disk until a person confirms the order, whichever report comes first.
 # area: import
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/erasure/reports.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/erasure/reports.bash
 late_clock || exit 0
 

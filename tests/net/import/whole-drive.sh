@@ -3,11 +3,7 @@
 # skipped, and two inventories of one machine do not contradict each other.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/import/inbox.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/import/inbox.bash
 confirming not_counted
 

@@ -3,10 +3,7 @@
 # come back from users.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received not_arrived
 export TZ=Europe/Paris COLUMNS=100
 
@@ -20,7 +17,7 @@ imported() {
 	trac alpha import "$@" >"$WORK/out" 2>&1 </dev/null || true
 	grep -qF -- "$words" "$WORK/out" || fail "import $*: no \"$words\" in: $(cat "$WORK/out")"
 }
-shows() {
+history_has() {
 	trac alpha show "$1" >"$WORK/shown" || fail "nothing is shown of $1"
 	grep -qF -- "$2" "$WORK/shown" || fail "$1: no \"$2\" in: $(cat "$WORK/shown")"
 }
@@ -66,9 +63,9 @@ for log in good dead part; do
 	imported ', 1 needing your attention' "$WORK/$log"
 	accept $n "serial=5CG8TSTD0$n" maker=HP || fail "$(cat "$WORK/out")"
 done
-shows 5CG8TSTD01 "W62TST01: erased on 2026-11-10"
-shows 5CG8TSTD02 "DATA ON IT: the wipe failed"
-shows 5CG8TSTD03 "DATA ON IT"
+history_has 5CG8TSTD01 "W62TST01: erased on 2026-11-10"
+history_has 5CG8TSTD02 "DATA ON IT: the wipe failed"
+history_has 5CG8TSTD03 "DATA ON IT"
 
 say "another disk in the same dock does not make the first one empty"
 wipe "$WORK/monday/log" 09 sdb USB 152D00539000 "-FAILED-"
@@ -78,8 +75,8 @@ accept 4 serial=5CG8TSTDO1 maker=HP || fail "$(cat "$WORK/out")"
 imported 'was read through USB' "$WORK/tuesday"
 ! accept 5 serial=5CG8TSTDO2 maker=HP || fail "one disk is in two laptops"
 accept 5 serial=5CG8TSTDO2 maker=HP medium.serial=W62TST99 || fail "$(cat "$WORK/out")"
-shows 5CG8TSTDO1 "DATA ON IT: the wipe failed"
-shows 5CG8TSTDO2 "W62TST99: erased on"
+history_has 5CG8TSTDO1 "DATA ON IT: the wipe failed"
+history_has 5CG8TSTDO2 "W62TST99: erased on"
 
 say "an erasure in other words is told, and recorded by a person"
 mkdir "$WORK/menu"
@@ -106,9 +103,9 @@ imported 'is also listed in the inventory of HP EliteBook 840 5CG8TSTM0' \
 imported 'events: 1 newly recorded' --date 2026-03-02 "$WORK/5CG8TSTM01.json"
 record data_erased serial=5CG8TSTM01 maker=HP medium=S21HNX000001:ssd level=clear tool=nwipe \
 	technique=overwrite verification=full result=success date=2026-03-03
-shows 5CG8TSTM01 "S21HNX000001: erased on"
+history_has 5CG8TSTM01 "S21HNX000001: erased on"
 record made_available serial=5CG8TSTM01 maker=HP mode=donation recipient_type=final_user \
 	public=low_income department=31 date=2026-03-05
 imported 'events: 1 newly recorded' --date 2026-06-02 "$WORK/5CG8TSTM02.json"
-shows 5CG8TSTM02 "S21HNX000001: NO VALID WIPE"
+history_has 5CG8TSTM02 "S21HNX000001: NO VALID WIPE"
 check_all

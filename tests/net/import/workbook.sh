@@ -2,10 +2,7 @@
 # An .xlsx is read as its standard allows: booleans as words, and parts found by their relationship.
 # area: import
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha --commune 31555
@@ -54,8 +51,8 @@ for parts in 'texts.xml xl/texts.xml' '/xl/sharedStrings.xml xl/SharedStrings.xm
 		cat "$WORK/out" || fail "$(cat "$WORK/out")"
 done
 
-# look FILE FILTER: the dry run of the file satisfies the jq filter
-look() {
+# preview FILE FILTER: the dry run of the file satisfies the jq filter
+preview() {
 	trac alpha import --dry-run --json --map "$WORK/map" "${@:3}" "$WORK/$1" >"$WORK/look" \
 		2>"$WORK/err" || true
 	assert_json "$2" cat "$WORK/look"
@@ -69,16 +66,16 @@ sheet() {
 
 say "a serial number that is stored as 4E+12 waits, and one with all its digits does not"
 sheet '<c><v>4E+12</v></c>' '<c><v>1.234567890123E12</v></c>'
-look book.xlsx '[.refused[].line] == [2] and .columns[0].values == ["1234567890123"]'
+preview book.xlsx '[.refused[].line] == [2] and .columns[0].values == ["1234567890123"]'
 
 say "a cell with both a value and a text is read once, and a struck run of text counts"
 sheet '<c t="inlineStr"><v>5CG8TSTWB4</v><is><t>5CG8TSTWB4</t></is></c>' \
 	'<c t="inlineStr"><is><r><rPr><strike/></rPr><t>5CG8TSTWB5</t></r></is></c>'
-look book.xlsx '.columns[0].values[0] == "5CG8TSTWB4" and [.refused[].line] == [3]'
+preview book.xlsx '.columns[0].values[0] == "5CG8TSTWB4" and [.refused[].line] == [3]'
 
 say "the names of the parts may have backslashes"
 LC_ALL=C sed 's|xl/_rels/|xl\\_rels\\|g; s|xl/|xl\\|g' "$WORK/book.xlsx" >"$WORK/windows.xlsx"
-look windows.xlsx '.columns[0].values[0] == "5CG8TSTWB4"'
+preview windows.xlsx '.columns[0].values[0] == "5CG8TSTWB4"'
 
 say "an .ods is read by the values of its numbers, and its password is named"
 mkdir -p "$WORK/ods/META-INF"
@@ -89,7 +86,7 @@ cat >"$WORK/ods/content.xml" <<-XML
 	<table-cell value-type="float" value="0.5"><p>1</p></table-cell></table-row></table>
 XML
 (cd "$WORK/ods" && /usr/bin/python3 -m zipfile -c ../book.ods content.xml)
-look book.ods '.columns[1].values == ["0.5"]'
+preview book.ods '.columns[1].values == ["0.5"]'
 echo '<manifest><encryption-data/></manifest>' >"$WORK/ods/META-INF/manifest.xml"
 (cd "$WORK/ods" && /usr/bin/python3 -m zipfile -c ../book.ods content.xml META-INF)
 refused 65 'has a password' trac alpha import "$WORK/book.ods"
@@ -102,7 +99,7 @@ iconv -f UTF-8 -t WINDOWS-1252 >"$WORK/html.xls" <<-HTML
 	<tr><td>5CG8TSTWC2<td><s>ProBook 440</s>
 	<tr><td>Dell<td>7TSTWC3</TABLE>
 HTML
-look html.xls '.rows == 3 and .refused == [] and [.columns[].values]
+preview html.xls '.rows == 3 and .refused == [] and [.columns[].values]
 	== [["HP", "HP"], ["5CG8TSTWC1", "5CG8TSTWC2"], ["ProBook 450", "ProBook 440"]]
 	and any(.questions[]; .key == "partly_struck" and .state == "open" and .count == 1)'
 
@@ -117,5 +114,5 @@ cat >"$WORK/xml.xls" <<-XML
 	<Cell ss:Index="3"><Data ss:Type="DateTime">2019-03-15T00:00:00.000</Data></Cell></Row>
 	</Table></Worksheet></Workbook>
 XML
-look xml.xls '.sheets == ["Notes", "Parc"] and .refused == []
+preview xml.xls '.sheets == ["Notes", "Parc"] and .refused == []
 	and [.columns[].values[]] == ["5CG8TSTWC4", "2019-03-15"]'

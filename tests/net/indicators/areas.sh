@@ -2,11 +2,7 @@
 # A hub counts and reports a region or several départements, with the same status in every output.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 YEAR=$(published_year)
 march=(--from "$YEAR-03" --to "$YEAR-03")

@@ -3,10 +3,7 @@
 # gets a summary of the indicators, and times in one named zone.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=JST-9
 
 make_authority

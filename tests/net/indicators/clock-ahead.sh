@@ -3,11 +3,7 @@
 # 1.2.0 signed for future months are superseded.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/clocks.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/clocks.bash
 
 # counts HUB WORKSHOP HOUSEHOLDS

@@ -3,10 +3,7 @@
 # periods and territories, two publications and signed reports. What both tell is the same.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 need_built unit/test_disclosure
 
 make_authority

@@ -3,11 +3,7 @@
 # counted without a line. A workshop of a network says which indicators it can recompute.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 
 trac lac init standalone --name lac --commune 31555 >/dev/null

@@ -3,10 +3,7 @@
 # by several things at once; what cannot be answered is refused with its reason.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # give NAME SERIAL DAY DEPARTMENT PUBLIC: the life of a laptop, from a school to a household
 give() {
@@ -20,7 +17,7 @@ give() {
 }
 # value FIGURE OPTION...: one figure at the hub
 value() { trac hub indicators --csv "$@" | awk -F, 'NR == 2 { print $3 }'; }
-refused() {
+query_fails() {
 	local code=0 reason=$1
 	shift
 	trac hub indicators "$@" >/dev/null 2>"$WORK/err" || code=$?
@@ -95,17 +92,17 @@ for option in --at --publish --threshold; do
 done
 exits 64 trac hub indicators --threshold 7
 printf 'departement,population\n31,12\n31,13\n' >"$WORK/twice.csv"
-refused "line 3: .*twice" --population "$WORK/twice.csv"
-refused "population" --population "$WORK/rows"
-refused "population" I23
+query_fails "line 3: .*twice" --population "$WORK/twice.csv"
+query_fails "population" --population "$WORK/rows"
+query_fails "population" I23
 
-refused "counts donors" explain I24d
-refused "today's situation" explain I28 --month 2026-03
-refused "broken down by destination" explain I01 --destination 82
-refused "no indicator" explain I99
-refused "no indicator" I99
-refused "appears twice" I03 --by month,month
-refused "at most three" I03 --by month,type,origin,member
-refused "cannot be combined" I03 --month 2026-03 --from 2026-01
-refused "needs\|single target" I04 --by month
+query_fails "counts donors" explain I24d
+query_fails "today's situation" explain I28 --month 2026-03
+query_fails "broken down by destination" explain I01 --destination 82
+query_fails "no indicator" explain I99
+query_fails "no indicator" I99
+query_fails "appears twice" I03 --by month,month
+query_fails "at most three" I03 --by month,type,origin,member
+query_fails "cannot be combined" I03 --month 2026-03 --from 2026-01
+query_fails "needs\|single target" I04 --by month
 check_all

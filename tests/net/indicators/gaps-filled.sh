@@ -2,10 +2,7 @@
 # Short records that trac edit completes give the same events and indicators as full records.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 for node in short full; do
 	trac $node init standalone --name shop --commune 31555 >/dev/null

@@ -2,11 +2,7 @@
 # The national goal counts the hand-overs from 2023 to 2027, also those that 1.3.0 has reported.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/indicators/goal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/indicators/goal.bash
 
 open_stored goal 1.3.0

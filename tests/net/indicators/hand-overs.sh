@@ -3,10 +3,7 @@
 # group, after corrections, a kill and a lost list.
 # area: indicators
 # cost: heavy sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received wrong_reason
 export TZ=UTC
 late_clock || exit 0

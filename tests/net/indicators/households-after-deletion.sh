@@ -4,15 +4,11 @@
 # usage: households-after-deletion.sh [--list | PART]
 # area: indicators
 # cost: waiting split
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
+. "$(dirname "$0")/../begin.bash"
 parts=(four-years deleted-by-1.3.0 joins-later next-year next-year-undone next-year-edited
 	lost-rows)
 [ "${1:-}" != --list ] || { printf '%s\n' "${parts[@]}"; exit; }
 [ $# -gt 0 ] || { for part in "${parts[@]}"; do "$0" "$part"; done; exit; }
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/indicators/deletion.bash
 . tests/net/indicators/deletion.bash
 confirming unknown_request
 set_date 2027-02-15

@@ -3,10 +3,7 @@
 # before admission, while the authority is off, and for every type of recipient.
 # area: indicators
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received
 
 give() { # NODE SERIAL RECIPIENT_TYPE

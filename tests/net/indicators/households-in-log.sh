@@ -3,10 +3,7 @@
 # report that other members can read them.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # Runs trac at alpha, and prints its output as one line. doctor also fails for other reasons.
 unwrapped() { { trac alpha "$@" || true; } | tr -s ' \n' ' '; }

@@ -4,11 +4,7 @@
 # the workshop's indicators, saved sums and totals, and for a released version's rows.
 # area: indicators
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/indicators/private_codes.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/indicators/private_codes.bash
 export TZ=UTC
 late_clock || exit 0

@@ -3,10 +3,7 @@
 # runs 400 times as fast, the time of a step is up after each household.
 # area: indicators
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming wrong_reason
 export TZ=UTC
 late_clock || exit 0

@@ -2,10 +2,7 @@
 # A snapshot whose client leaves, or whose daemon stops, does not affect the next one.
 # area: indicators
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # These are requests of control.proto, for a snapshot of the present and for a stop.
 SNAPSHOT=fa0100 STOP=4a00

@@ -3,10 +3,7 @@
 # a month of silence. A restart changes none of these.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 set_date "2027-03-15 12:00"
 make_authority
@@ -36,7 +33,9 @@ go_to() {
 }
 silent() { trac lille status --json | grep -o 'for over a month: [^.]*' || true; }
 silent_are() { [ "$(silent)" = "${1:+for over a month: $1}" ]; }
-is_stored() { prints "$1" private_sql lille 'SELECT name, hex(value) FROM facts'; }
+is_stored() { prints "$1" private_sql lille \
+	"SELECT 'listing ' || member, hex(listing) FROM member_listings
+	UNION SELECT 'connected ' || member, '' FROM member_contacts"; }
 hex() { printf %s "$1" | od -An -tx1 | tr -d ' \n' | tr a-f A-F; }
 
 listed lac ".version == \"$version\" and (.last_contact | startswith(\"2027-03-15\"))"

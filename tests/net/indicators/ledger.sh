@@ -5,13 +5,8 @@
 # usage: ledger.sh [SEED]
 # area: indicators
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/indicators/year.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/indicators/year.bash
-# shellcheck source=tests/net/export/postgres.bash
 . tests/net/export/postgres.bash
 may_be_apart || exit 0
 export WORK BIN SEED=${1:-1} YEAR=$((year + 1))

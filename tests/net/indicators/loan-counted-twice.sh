@@ -3,10 +3,7 @@
 # that they describe, each device counts once.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 record() { trac alpha record --quiet "$@"; }
 counts() { trac alpha indicators I01 I03t --year 2026 --json | jq -c '[.figures[].numerator]'; }

@@ -2,10 +2,7 @@
 # The counters stay exact with more donors than a summary holds.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 trac shop init standalone --name shop --commune 31555 >/dev/null
 start shop
 for i in {1000..5199}; do

@@ -3,10 +3,7 @@
 # again at another hub a month later, in whatever language and time zone; and nothing else lost.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 next_port
@@ -137,8 +134,8 @@ trac hub-a indicators --publish "$out/newest" --from "$last-01" --to "$last-12" 
 [ -L "$out/newest" ] || fail "the link was replaced"
 rm "$out/newest"
 is "$(line "$last" FR)" 2,37,37
-# refused CODE TEXT ARGUMENT...
-refused() {
+# publish_fails CODE TEXT ARGUMENT...
+publish_fails() {
 	local code=$1 text=$2 got=0
 	shift 2
 	trac hub-a indicators "$@" >"$WORK/said" 2>&1 || got=$?
@@ -154,18 +151,18 @@ trac hub-a indicators --publish "$out/month" --month "$last-03" >/dev/null 2>"$W
 json_matches ".from == \"$last-03\" and .to == .from" trac hub-a verify "$out/month" --json ||
 	fail "--month is ignored"
 rm -r "$out/month"
-refused 64 'Remove "I01"' I01 --publish "$out/month"
+publish_fails 64 'Remove "I01"' I01 --publish "$out/month"
 rm -r "$out/grows"
-refused 77 'contains the indicators from' --publish "$out/year" --from "$last-02" --to "$last-12"
+publish_fails 77 'contains the indicators from' --publish "$out/year" --from "$last-02" --to "$last-12"
 echo mine >"$out/year/notes.txt"
-refused 77 'contains notes.txt' --publish "$out/year" --from "$last-01" --to "$last-12"
+publish_fails 77 'contains notes.txt' --publish "$out/year" --from "$last-01" --to "$last-12"
 rm "$out/year/notes.txt"
 echo mine >>"$out/year/README.md"
-refused 77 'README.md was changed' --publish "$out/year" --from "$last-01" --to "$last-12"
-refused 64 'cannot be combined with --by' --publish "$out/new" --by month
+publish_fails 77 'README.md was changed' --publish "$out/year" --from "$last-01" --to "$last-12"
+publish_fails 64 'cannot be combined with --by' --publish "$out/new" --by month
 sed 's/^rules [0-9]*/rules 999/' "$out/again/horizon.txt" >"$WORK/other"
-refused 2 'version 999 of the counting rules' --at "$WORK/other"
+publish_fails 2 'version 999 of the counting rules' --at "$WORK/other"
 sed 's/^log [0-9]*/log 9999/' "$out/again/horizon.txt" >"$WORK/other"
-refused 1 'newer list of members' --at "$WORK/other"
+publish_fails 1 'newer list of members' --at "$WORK/other"
 [ "$(find "$out" -maxdepth 1 | wc -l)" = 4 ] || fail "something is left over: $(ls -A "$out")"
 check_all

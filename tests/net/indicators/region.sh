@@ -1,15 +1,10 @@
 #!/usr/bin/env bash
 # A region states its own numbers: what a coordinator, a data officer, a citizen and a journalist
 # read of a seeded region is what its generator knows; and a return reveals no household.
-# WORKSHOPS=13 DEVICES=3000 is the region of the study. KEEP=DIR keeps pictures of the pages there.
+# WORKSHOPS=13 DEVICES=3000 is the region of the study. PICTURES=DIR keeps pictures there.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-pictures=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 late_clock || exit 0
 shops=${WORKSHOPS:-3} devices=${DEVICES:-700}
@@ -28,7 +23,7 @@ for ((i = 0; i < shops; i++)); do
 	trac "shop$i" record - <"$WORK/seed/$i" >/dev/null
 	report_households occitanie "shop$i"
 done
-says() {
+page_has() {
 	sed 's/<[^>]*>//g; s/\xc2\xa0/ /g' "$WORK/out/page" | tr -s ' \n' ' ' >"$WORK/said"
 	grep -qF -- "$1" "$WORK/said" || fail "no \"$1\": $(cat "$WORK/said")"
 }
@@ -36,7 +31,7 @@ says() {
 enter_web occitanie
 curl -sL -b "$WORK/jar" "$site/region?lang=en" >"$WORK/out/page"
 ready=$(tr -d '{}" ' <"$WORK/seed/truth.json" | tr , '\n' | awk -F: '/^ready/ { n += $2 } END { print n }')
-says "Ready to be given $ready counting only the $shops workshops"
+page_has "Ready to be given $ready counting only the $shops workshops"
 
 year=$(published_year) last=$(reported_month)
 publish_years occitanie
@@ -58,7 +53,7 @@ fetch 'years.csv?department=R76' years
 truth years "$WORK/seed" "$WORK/out/years"
 fetch "?department=R76&period=$year" page
 households=$(sed -n "s/^$year,\([0-9]*\),.*/\1/p" "$WORK/out/years")
-says " $households à des ménages modestes"
+page_has " $households à des ménages modestes"
 trac occitanie workshops --json | /usr/bin/python3 -c '
 import json, sys
 truth = json.load(open(sys.argv[1]))
@@ -74,11 +69,11 @@ grep -q 'DEPARTMENT (WORKSHOP) *DEPARTMENT (USER)' "$WORK/said" || fail "whose n
 
 say "the journalist: a signed publication, its columns, and other sites may read it"
 fetch data/ page
-says "Licence Ouverte 2.0"
-says "appareils_mis_a_disposition"
+page_has "Licence Ouverte 2.0"
+page_has "appareils_mis_a_disposition"
 trac occitanie indicators --publish "$WORK/occitanie/publication" >/dev/null
 fetch data/ page
-says "Publication signée Hub Occitanie, le "
+page_has "Publication signée Hub Occitanie, le "
 fetch data/indicateurs.csv published
 truth published "$WORK/seed" "$WORK/out/published" "$last"
 fetch data/schema.json schema
@@ -87,8 +82,8 @@ curl -sf -D "$WORK/out/head" "$world/data/indicateurs.csv" -o "$WORK/out/again"
 grep -qi '^access-control-allow-origin: \*' "$WORK/out/head" || fail "other sites may not read the data"
 ! curl -sf "$world/data/..%2ftracd.conf" >/dev/null || fail "the settings are open data"
 
-if [ "$pictures" ]; then
-	NPM=$PWD/$BUILD/npm KEEP=$pictures ADDRESS=$world \
+if [ "${PICTURES:-}" ]; then
+	NPM=$PWD/$BUILD/npm ADDRESS=$world \
 		PATHS="/ /?department=R76 /?department=R76&period=$year /?department=82 /?period=$quarter /data/" \
 		node tests/lib/public_body.mjs
 fi
@@ -110,7 +105,7 @@ wait_for 600 "the devices given are fewer" moved
 others() { awk -F, '$2 + 0 > 0 { print $1, $11 - $2 }' "$WORK/out/$1"; }
 cmp <(others kept) <(others now) || fail "a return reveals the situation of its household"
 fetch '?department=R76' page
-says "Ateliers sans enregistrement depuis plus de 31 jours"
+page_has "Ateliers sans enregistrement depuis plus de 31 jours"
 
 say "a hub that is restored tells no other numbers than before"
 trac occitanie backup "$WORK/saved" --quiet

@@ -1,26 +1,23 @@
 #!/usr/bin/env bash
 # A law on random hand-overs, edits, undos, reports, backups and restores. After each report, the
 # hub's I03 of each month and département is at most the truth, and equals it if it is exact. It is
-# exact once every incomplete hand-over is completed and sent. The hub is often of version 1.6.0,
-# which ignores the totals.
+# exact once every incomplete hand-over is completed and sent. The hub begins with the last
+# release, and is upgraded after three months.
 # usage: restored-households-law.sh [SEED [MONTHS]]
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 need_released
 seed=${1:-1} months=${2:-9}
 RANDOM=$seed
 today=2027-01-20
 set_date "$today 12:00"
-make_authority
-make_node workshop lac --commune 31555
+hub_programs=$RELEASED
+BIN=$hub_programs make_authority
+BIN=$hub_programs make_node workshop lac --commune 31555
 start lac
 echo 'correct horse battery staple' >"$WORK/passphrase"
-hub_programs=$BIN
 
 # The truth: "DATE DEPARTMENT PUBLIC" for each serial number that is handed over.
 declare -A truth
@@ -192,8 +189,6 @@ next_month() {
 	stop authority
 	today=$(date -d "$today +1 month" +%F)
 	LATE_S=$(($(date -d "$today 12:00" +%s) - EPOCHSECONDS))
-	pick "$BIN" "$RELEASED"
-	hub_programs=$picked
 	[ -z "${1:-}" ] || hub_programs=$BIN
 	BIN=$hub_programs start authority
 	start lac
@@ -216,6 +211,13 @@ public=everyone
 lac edit $serial mode=donation public=everyone
 remember
 next_month
+
+say "the lost one gets another day, although its mode is not known"
+serial=LAC1000003
+read -r date department public <<<"${truth[$serial]}"
+date=2027-01-19
+lac edit "$(reference)" "date=$date"
+remember
 
 say "random sequences"
 for ((month = 1; month <= months; month++)); do

@@ -4,10 +4,7 @@
 # restart does not change what the workshop asks of its users.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 set_date "2027-02-15 12:00"
 make_authority

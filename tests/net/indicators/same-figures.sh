@@ -1,15 +1,10 @@
 #!/usr/bin/env bash
 # One ledger gives the same figures wherever people read them: on the page of a hub, in its CSV, in
 # the workbook of a publication, in a donor's certificate and in trac.
-# KEEP=DIR keeps pictures of the pages and of the certificate there, to be looked at.
+# PICTURES=DIR keeps pictures of the pages and of the certificate there, to be looked at.
 # area: indicators
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-pictures=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 
 TOWN=21310555400017
@@ -128,9 +123,9 @@ same "the certificate" 'Réemploi et réutilisation'
 tests/lib/book.py "$WORK/town/"*.xlsx >"$WORK/said"
 same "the workbook of the town" '| 20'
 
-if [ "$pictures" ]; then
-	pdftoppm -r 80 -png "$WORK/town/"*.pdf "$pictures/certificate"
-	NPM=$PWD/$BUILD/npm KEEP=$pictures ADDRESS=$url \
+if [ "${PICTURES:-}" ]; then
+	pdftoppm -r 80 -png "$WORK/town/"*.pdf "${PICTURES:-}/certificate"
+	NPM=$PWD/$BUILD/npm ADDRESS=$url \
 		PATHS="/?period=$year /?period=$year&department=R76 /?period=$year-04&department=82" \
 		node tests/lib/public_body.mjs
 fi

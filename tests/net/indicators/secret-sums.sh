@@ -3,10 +3,7 @@
 # After an undo, the hub's bound is not above the truth.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 year=$(published_year)
 
 gifts() { # MONTH LOW_INCOME OTHERS

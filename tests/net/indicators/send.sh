@@ -1,31 +1,27 @@
 #!/usr/bin/env bash
 # A workshop sends no total of fewer than ten hand-overs, unless trac indicators send asks for it.
-# After each step, no hub counts more low-income households than there are. A hub of 1.6.0 ignores
-# the totals, and shows a lower bound.
+# After each step, no hub counts more low-income households than there are. The authority runs the
+# last release, and counts the same.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=UTC
 need_released
 set_date "2027-03-15 12:00"
 
-make_authority
+BIN=$RELEASED make_authority
 next_port
 link=127.0.0.1:$PORT
 next_port
 site=http://127.0.0.1:$PORT
-make_node hub lille --listen "$link" --address "$link" --http "127.0.0.1:$PORT" --title Hub
-make_node workshop alpha --commune 31555
+BIN=$RELEASED make_node hub lille --listen "$link" --address "$link" \
+	--http "127.0.0.1:$PORT" --title Hub
+BIN=$RELEASED make_node workshop alpha --commune 31555
 trac lille config set publish_threshold 0 >/dev/null
 start lille
 start alpha
-stop authority
 declare -A programs=([authority]=$RELEASED [lille]=$BIN [alpha]=$BIN)
 on() { BIN=${programs[$1]} trac "$@"; }
-BIN=${programs[authority]} start authority
 
 # go_to DAY [TIME]: restarts all nodes on that day
 go_to() {
@@ -63,7 +59,8 @@ law() {
 		lille authority
 }
 hub_shows() {
-	wait_for 60 "the hub shows $2 $1" hubs_count ".numerator == $1 and .status == \"$2\"" lille
+	wait_for 60 "the hub shows $2 $1" hubs_count ".numerator == $1 and .status == \"$2\"" \
+		lille authority
 	law "no hub counts too many"
 }
 waits() { assert_json ".awaiting_total == $1" trac alpha status --json; }
@@ -99,7 +96,6 @@ assert_json '.households == 3 and (.hubs | sort) == ["authority", "lille"]' \
 hub_shows 2 exact
 waits 0
 says "nothing to send" trac alpha indicators send
-assert_json '.figures[0].status == "unknown"' i03 authority
 
 say "the public sees no count of the year that has not ended, even without a threshold"
 assert_json '[.. | objects | select(has("status")) | .given] | length > 0 and all(. == null)' \

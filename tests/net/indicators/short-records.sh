@@ -2,10 +2,7 @@
 # Events without details are shown and counted without a false statement.
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 donor=73282932000074
 # life SERIAL EVENT...: records an arrival, and then each event on a day of its own

@@ -3,10 +3,7 @@
 # missing from its figures?
 # area: indicators
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received
 export TZ=UTC COLUMNS=200
 
@@ -37,46 +34,46 @@ wait_for 30 "a report that is due is missing" json_matches \
 report_households occitanie alpha
 
 line() { grep -- "$1" "$WORK/out" || fail "no $1 in: $(cat "$WORK/out")"; }
-shows() { [[ $(line "$1" | tr -s ' ') == *"$2"* ]] || fail "$1 has no \"$2\": $(cat "$WORK/out")"; }
+row_has() { [[ $(line "$1" | tr -s ' ') == *"$2"* ]] || fail "$1 has no \"$2\": $(cat "$WORK/out")"; }
 
 say "the workshops of a region, by its number or its name"
 for region in 76 Occitanie occitanie; do
 	trac occitanie workshops $region >"$WORK/out"
-	shows 'Atelier Garonne' ' 2 2 3'
-	shows 'Atelier Garonne' ' 31555 '
-	shows 'Atelier Garonne' '2 devices refurbished without a proved erasure'
-	shows 'Atelier Garonne' '2 hand-overs lack a detail that I03 needs'
-	shows 'Atelier Tarn' 'it has recorded nothing'
+	row_has 'Atelier Garonne' ' 2 2 3'
+	row_has 'Atelier Garonne' ' 31555 '
+	row_has 'Atelier Garonne' '2 devices refurbished without a proved erasure'
+	row_has 'Atelier Garonne' '2 hand-overs lack a detail that I03 needs'
+	row_has 'Atelier Tarn' 'it has recorded nothing'
 	! grep -q 'Atelier Seine' "$WORK/out" || fail "Paris is in Occitanie"
 done
 trac occitanie workshops --from 2026-04 76 >"$WORK/out"
-shows 'Atelier Garonne' ' 0 0 0'
+row_has 'Atelier Garonne' ' 0 0 0'
 trac occitanie workshops >"$WORK/out"
-shows 'Atelier Seine' ' 75101 '
+row_has 'Atelier Seine' ' 75101 '
 trac authority member delegate occitanie 76 >/dev/null
 own_region() { trac occitanie workshops >"$WORK/out" && ! grep -q 'Atelier Seine' "$WORK/out"; }
 wait_for 20 "the hub lists its own region" own_region
-shows 'Atelier Garonne' ' 2 2 3'
+row_has 'Atelier Garonne' ' 2 2 3'
 trac occitanie workshops all >"$WORK/out"
-shows 'Atelier Seine' ' 75101 '
+row_has 'Atelier Seine' ' 75101 '
 status=0
 trac occitanie workshops Atlantide >"$WORK/out" 2>&1 || status=$?
 [ "$status" = 64 ] || fail "a region that there is not: exit $status"
-shows 'Atlantide' 'Occitanie'
+row_has 'Atlantide' 'Occitanie'
 
 say "as a table for a spreadsheet, and for programs"
 trac occitanie workshops 76 --csv >"$WORK/out"
-shows 'Atelier Garonne' 'alpha,"Atelier Garonne",31,Occitanie,2,2,3,'
+row_has 'Atelier Garonne' 'alpha,"Atelier Garonne",31,Occitanie,2,2,3,'
 trac occitanie workshops 76 --json >"$WORK/out"
-shows '"collected": 2' '"collected": 2'
-shows '"recorded"' "$(date -u -d '2 days ago' +%Y-%m-02)"
+row_has '"collected": 2' '"collected": 2'
+row_has '"recorded"' "$(date -u -d '2 days ago' +%Y-%m-02)"
 LANGUAGE=fr trac occitanie workshops 76 >"$WORK/out"
-shows 'Atelier Tarn' "n'a rien enregistré"
+row_has 'Atelier Tarn' "n'a rien enregistré"
 
 say "--to limits the gaps to that period"
 # The period ends with a year, because a small total counts in the last month that it covers.
 trac occitanie workshops --to 2025-12 76 >"$WORK/out"
-shows 'Atelier Garonne' '1 hand-over lacks a detail that I03 needs'
+row_has 'Atelier Garonne' '1 hand-over lacks a detail that I03 needs'
 
 say "a hand-over whose report is not due is no gap"
 missing=$(trac occitanie workshops 76 --json | jq '.workshops[0].missing')

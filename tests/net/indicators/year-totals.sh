@@ -5,11 +5,7 @@
 # except in the months that were reported before.
 # area: indicators
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/indicators/year.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/indicators/year.bash
 
 declare -A site

@@ -5,10 +5,7 @@
 # signed with a key that it does not know yet.
 # area: keys
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 record() { # NAME SERIAL [OPTION OR FIELD...]

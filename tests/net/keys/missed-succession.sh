@@ -3,11 +3,7 @@
 # were off meanwhile connect again, without a command.
 # area: keys
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/keys/theft.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/keys/theft.bash
 
 make_authority

@@ -4,19 +4,10 @@
 # with the right keys it publishes everything.
 # area: keys
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 warned() { trac "$1" status --json | grep -- "$2" >/dev/null; }
 linked() { [ "$(field "$1" links)" -gt 0 ]; }
-refused() { # WORD COMMAND...
-	local word=$1
-	shift
-	if "$@" >"$WORK/out" 2>"$WORK/err"; then fail "not refused: $*"; fi
-	grep -- "$word" "$WORK/err" >/dev/null || fail "$* says: $(cat "$WORK/err")"
-}
 # rotate SERIAL SIZE: changes the keys and publishes an event with the new ones
 rotate() {
 	trac alpha member rotate -o "$WORK/rotation" >/dev/null
@@ -73,7 +64,7 @@ stop alpha
 mv "$WORK/alpha" "$WORK/gone"
 
 say "restore"
-refused 'were replaced before this backup' trac alpha restore --from "$WORK/late" --keys "$WORK/second"
+refused 77 'were replaced before this backup' trac alpha restore --from "$WORK/late" --keys "$WORK/second"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
 trac alpha restore --from "$WORK/early" --keys "$WORK/third" >"$WORK/out" ||
 	fail "the newest keys do not go with an older backup: $(cat "$WORK/out")"

@@ -3,11 +3,7 @@
 # node. After an upgrade, the advice of trac recover leads out.
 # area: keys
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/keys/keys.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/keys/keys.bash
 
 open_stored next-keys 1.4.0

@@ -3,11 +3,7 @@
 # for new keys itself. After one replacement, the old keys read and add nothing.
 # area: keys
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/keys/keys.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/keys/keys.bash
 
 make_authority

@@ -3,11 +3,7 @@
 # author's current signing key.
 # area: keys
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/lib/member.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/lib/member.bash
 
 make_authority

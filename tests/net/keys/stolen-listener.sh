@@ -3,11 +3,7 @@
 # and replaces the keys. Its peers follow without a command, and the stolen copy is shut out.
 # area: keys
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/keys/theft.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/keys/theft.bash
 
 request_keys() { wait_for 60 "pont requests new keys" trac pont member rotate -o "$WORK/request"; }

@@ -3,11 +3,7 @@
 # from a drive, and can neither extend the log nor fork it.
 # area: keys
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/keys/keys.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/keys/keys.bash
 
 may_be_apart || exit 0

@@ -3,11 +3,7 @@
 # and the restored workshop discard those entries, and the hub cosigns the workshop's log again.
 # area: keys
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/keys/keys.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/keys/keys.bash
 
 

@@ -3,8 +3,5 @@
 # the server is set up as doc/network.md describes.
 # area: lab
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/environment.bash
-. tests/environment.bash
-exec tests/lab/run.sh tests/net/lab/join_firewall.py
+. "$(dirname "$0")/../begin.bash"
+tests/lab/run.sh tests/net/lab/join_firewall.py

@@ -3,8 +3,5 @@
 # usage: nemesis.sh [SEED SECONDS HUBS]
 # area: lab
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/environment.bash
-. tests/environment.bash
-exec tests/lab/run.sh tests/net/lab/nemesis.py "${1:-1}" "${2:-60}" "${3:-2}"
+. "$(dirname "$0")/../begin.bash"
+tests/lab/run.sh tests/net/lab/nemesis.py "${1:-1}" "${2:-60}" "${3:-2}"

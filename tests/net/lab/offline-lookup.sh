@@ -2,8 +2,5 @@
 # A workshop whose line has failed does not present an outdated history as complete.
 # area: lab
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/environment.bash
-. tests/environment.bash
-exec tests/lab/run.sh tests/net/lab/offline_lookup.py
+. "$(dirname "$0")/../begin.bash"
+tests/lab/run.sh tests/net/lab/offline_lookup.py

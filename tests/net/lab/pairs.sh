@@ -5,10 +5,7 @@
 # AT_ONCE: the number of simultaneous cases. HUBS: the number of hubs in each network.
 # area: lab
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/environment.bash
-. tests/environment.bash
+. "$(dirname "$0")/../begin.bash"
 
 # A seed selects every 59th of the 588 cases. The default sample has all procedures and contacts.
 STRIDE=59 DEFAULT_SEED=13

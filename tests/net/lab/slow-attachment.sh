@@ -3,10 +3,7 @@
 # A failure names its cause.
 # area: lab
 # cost: waiting split
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/environment.bash
-. tests/environment.bash
+. "$(dirname "$0")/../begin.bash"
 parts=(directions interrupted causes)
 [ "${1:-}" != --list ] || { printf '%s\n' "${parts[@]}"; exit 0; }
 [ $# = 0 ] || parts=("$@")

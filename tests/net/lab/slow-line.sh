@@ -3,10 +3,7 @@
 # packets are told apart from an outage. The daemon tries each address of a name.
 # area: lab
 # cost: waiting split
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/environment.bash
-. tests/environment.bash
+. "$(dirname "$0")/../begin.bash"
 parts=(upload long-message outages mtu-down mtu-up mtu-both dual-stack)
 [ "${1:-}" != --list ] || { printf '%s\n' "${parts[@]}"; exit 0; }
 [ $# = 0 ] || parts=("$@")

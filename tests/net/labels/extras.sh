@@ -3,11 +3,7 @@
 # log, a backup has it, and the erasure of a name reaches it, also after a restore.
 # area: labels
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 
 DONOR=12345678200010 DEVICE=5CG1000AAA

@@ -2,11 +2,7 @@
 # The paper that a borrower signs states the loan and its end, and To do lists a late loan.
 # area: labels
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/labels/forms.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/labels/forms.bash
 
 day() { date -d "$1 days ago" +%F; }

@@ -2,10 +2,7 @@
 # Labels for rolls have the model, the workshop, and two codes that scan at 203 and 300 dpi.
 # area: labels
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 installed zbarimg pdftoppm || { say "missing: zbarimg or pdftoppm"; exit 0; }
 
 # has_codes PICTURE: both codes of the label that $WORK/label.json describes

@@ -4,10 +4,7 @@
 # the reported losses are missing.
 # area: ledger
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 # records NAME PREFIX COUNT: records that many events

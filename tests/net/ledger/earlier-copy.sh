@@ -3,11 +3,7 @@
 # after a clean stop or a crash.
 # area: ledger
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
 confirming never_received
 

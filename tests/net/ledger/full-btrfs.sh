@@ -3,10 +3,7 @@
 # This must not be reported as damage, and with space again all data is there.
 # area: ledger
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 PATH=$PATH:/usr/sbin:/sbin

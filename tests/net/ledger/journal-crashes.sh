@@ -3,13 +3,8 @@
 # loses no acknowledged event or recipient, and doubles none.
 # area: ledger
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
-# shellcheck source=tests/net/privatedb/crashes.bash
 . tests/net/privatedb/crashes.bash
 
 prepare_crashes alpha beta gamma

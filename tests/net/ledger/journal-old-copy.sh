@@ -2,11 +2,7 @@
 # An old copy of a node that has a new event in its journal does not mistake that for a fork.
 # area: ledger
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
 confirming never_received
 

@@ -3,13 +3,8 @@
 # databases as files refuse them while the journal of a killed tracd has events.
 # area: ledger
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 confirming never_received
 

@@ -3,11 +3,7 @@
 # restore, a repair, and in quarantine. It never brings an erased name back.
 # area: ledger
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
 confirming never_received
 journal=$WORK/alpha/store/journal

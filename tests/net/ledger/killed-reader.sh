@@ -2,10 +2,7 @@
 # tracd releases the snapshot of a reader that was killed, which would pin every freed page.
 # area: ledger
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # reader die|list: dies inside a transaction after printing its pid, or prints the table of readers
 reader() {

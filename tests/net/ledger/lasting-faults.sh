@@ -4,18 +4,8 @@
 # usage: lasting-faults.sh [FIRST-SEED:END]
 # area: ledger
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-if [ -z "${SMALL_DISK:-}" ]; then
-	if ! unshare -rm true 2>/dev/null; then
-		echo "not possible: this machine gives no mount namespaces"
-		exit 0
-	fi
-	SMALL_DISK=1 exec unshare -rm tests/net/ledger/lasting-faults.sh "$@"
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --map-root-user --mount
 . tests/net/ledger/journal.bash
 confirming never_received
 

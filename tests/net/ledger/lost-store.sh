@@ -3,10 +3,7 @@
 # says so, and by its advice everything that was acknowledged comes back.
 # area: ledger
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 store=$WORK/alpha/store
 needs() { trac alpha status | tr '\n' ' ' | grep -q "$1"; }

@@ -4,10 +4,7 @@
 # events are found.
 # area: ledger
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 # records NAME PREFIX COUNT: records that many events
@@ -28,13 +25,6 @@ flip() {
 	[ "$found" ] || fail "no entry of $2 in $1"
 }
 data() { printf '%s/store/data.mdb' "$WORK/$1"; }
-# refused WORDS COMMAND...: the command must fail and print the words
-refused() {
-	local words=$1
-	shift
-	if "$@" >"$WORK/out" 2>&1; then fail "not refused: $*"; fi
-	grep -q "$words" "$WORK/out" || fail "$*: $(cat "$WORK/out")"
-}
 is_clean() { trac "$1" store check --quiet >/dev/null; }
 found() { grep -q '"stocked"' <(trac "$1" show "$2" --json); }
 
@@ -50,9 +40,9 @@ wait_for 30 "the authority holds all" field_is authority entries 900
 say "a foreign entry of the authority's store"
 stop authority
 flip "$(data authority)" ALPHA00300
-refused "run: trac store repair" trac authority store check
-! grep -e --rebuild "$WORK/out" || fail "a rebuild cannot repair a log"
-refused "add --yes" trac authority store repair
+refused 2 "run: trac store repair" trac authority store check
+! grep -e --rebuild "$WORK"/{out,err} || fail "a rebuild cannot repair a log"
+refused 2 "add --yes" trac authority store repair
 grep -q "alpha is damaged: .* keeps [0-9]* of its 600 " "$WORK/out" || fail "$(cat "$WORK/out")"
 trac authority store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 [ -s "$WORK/authority/store/aside/data-1.mdb" ] || fail "the damaged file is not kept"
@@ -65,7 +55,7 @@ wait_for 10 "what was damaged is found" found authority ALPHA00300
 say "an own entry, published: it comes back under the own signature"
 stop alpha
 flip "$(data alpha)" ALPHA00100
-refused "add --yes" trac alpha store repair
+refused 2 "add --yes" trac alpha store repair
 trac alpha store repair --yes >"$WORK/out" || fail "$(cat "$WORK/out")"
 grep -q "fetch the rest of the signed log" "$WORK/out" || fail "$(cat "$WORK/out")"
 start alpha
@@ -95,10 +85,10 @@ cp -a "$WORK/saved" "$WORK/early"
 trac alpha backup "$WORK/saved" >/dev/null
 
 say "what is larger or of another node is not replaced"
-refused "of another node, alpha" trac beta backup "$WORK/saved"
-refused "is inside the database directory of a node" trac beta backup "$WORK/alpha/store"
-refused "is inside the database directory of a node" trac alpha backup "$WORK/alpha/store"
-refused "is the data directory of a node" trac alpha backup "$WORK/alpha"
+refused 77 "of another node, alpha" trac beta backup "$WORK/saved"
+refused 77 "is inside the database directory of a node" trac beta backup "$WORK/alpha/store"
+refused 77 "is inside the database directory of a node" trac alpha backup "$WORK/alpha/store"
+refused 77 "is the data directory of a node" trac alpha backup "$WORK/alpha"
 printf 'cut off' >"$WORK/saved/backup.sealed.new"
 trac alpha backup "$WORK/saved" >/dev/null
 [ ! -e "$WORK/saved/backup.sealed.new" ] || fail "what a crash left is there for ever"
@@ -109,14 +99,14 @@ write_code alpha
 mv "$WORK/alpha" "$WORK/gone"
 
 say "restored elsewhere"
-refused "recovery code" trac alpha restore --from "$WORK/early" </dev/null
-refused "never signed with" trac alpha restore --from "$WORK/early" --keys "$WORK/beta/keys" \
+refused 64 "recovery code" trac alpha restore --from "$WORK/early" </dev/null
+refused 77 "never signed with" trac alpha restore --from "$WORK/early" --keys "$WORK/beta/keys" \
 	--passphrase-file "$WORK/alpha.code"
 [ ! -e "$WORK/alpha" ] || fail "a refused restore leaves something behind"
 trac alpha restore --from "$WORK/early" --keys "$WORK/keys" >"$WORK/out" ||
 	fail "$(cat "$WORK/out")"
-refused "never overwritten" trac alpha restore --from "$WORK/early" --keys "$WORK/keys"
-refused "cannot replace the backup" trac alpha backup "$WORK/saved"
+refused 77 "never overwritten" trac alpha restore --from "$WORK/early" --keys "$WORK/keys"
+refused 77 "cannot replace the backup" trac alpha backup "$WORK/saved"
 start alpha
 found alpha ALPHA00600 || fail "an event of the backup is not found"
 wait_for 60 "what the backup lacks comes back" field_is alpha own_size 30605

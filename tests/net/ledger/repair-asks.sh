@@ -4,10 +4,7 @@
 # replaced by an empty store.
 # area: ledger
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 DATA=$WORK/authority/store/data.mdb
@@ -16,7 +13,7 @@ answer() {
 	printf '%s\n' "$1" | script -qec "'$BIN/trac' --home '$WORK/authority' store repair --yes" \
 		/dev/null >"$WORK/out" 2>&1
 }
-says() { grep -q "$1" "$WORK/out" || fail "it says: $(cat "$WORK/out")"; }
+output_has() { grep -q "$1" "$WORK/out" || fail "it says: $(cat "$WORK/out")"; }
 
 make_authority
 for i in 1 2 3; do
@@ -34,21 +31,21 @@ grep -abo "SERIAL0002..HP" "$DATA" | cut -d: -f1 | while read -r at; do
 done
 cp "$DATA" "$WORK/rotten"
 if answer n; then fail "a no is taken for a yes"; fi
-says "has 4 entries, and the repaired one has 3"
-says "nothing was changed"
+output_has "has 4 entries, and the repaired one has 3"
+output_has "nothing was changed"
 cmp "$DATA" "$WORK/rotten" || fail "it was changed"
 answer y || fail "$(cat "$WORK/out")"
-says "that are lost: 1"
+output_has "that are lost: 1"
 cp "$WORK/rotten" "$DATA"
 trac authority store repair --yes --json </dev/null >"$WORK/out" || fail "$(cat "$WORK/out")"
-says '"holds": 3'
+output_has '"holds": 3'
 
 say "nothing is left of it"
 size=$(stat -c %s "$DATA")
 truncate -s 0 "$DATA"
 truncate -s "$size" "$DATA"
 if trac authority store repair --yes >"$WORK/out" 2>&1; then fail "an empty store took its place"; fi
-says "left unchanged"
+output_has "left unchanged"
 [ "$(stat -c %s "$DATA")" = "$size" ] || fail "it was changed"
 cp "$WORK/good" "$DATA"
 start authority

@@ -3,11 +3,7 @@
 # their events, and the devices that it may concern are not erased until a person has checked them.
 # area: ledger
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 exec </dev/null
 

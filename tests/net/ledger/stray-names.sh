@@ -4,10 +4,7 @@
 # the other member's log can be fetched.
 # area: ledger
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 credited() { trac "$1" show --detail "$2" | grep -E " $3/[0-9]+ +proved" >/dev/null; }
 

@@ -3,10 +3,7 @@
 # is all sent, does it need me? A session with the scanner, from the van to the customer.
 # area: node
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # seen NAME COMMAND: what a terminal shows of trac for that node; in French with FRENCH=1
 seen() {
@@ -15,8 +12,8 @@ seen() {
 		</dev/null | tr -d '\r' >"$WORK/seen"
 	if grep -qE '^.{101}' "$WORK/seen"; then fail "wider than the terminal: $(cat "$WORK/seen")"; fi
 }
-# shows LINES TEXT: the text stands in the first lines of what was seen
-shows() { grep -q -- "$2" <(head -n "$1" "$WORK/seen") || fail "not seen: $2; but: $(cat "$WORK/seen")"; }
+# begins_with LINES TEXT: the text stands in the first lines of what was seen
+begins_with() { grep -q -- "$2" <(head -n "$1" "$WORK/seen") || fail "not seen: $2; but: $(cat "$WORK/seen")"; }
 delivered() { field_is "$1" delivered "$2"; }
 
 make_authority
@@ -40,17 +37,17 @@ field_is alpha alarms 0 || fail "a wiped device is an alarm"
 say "a node that is well"
 wait_for 60 "another node holds all" delivered alpha 8
 seen alpha status
-shows 1 'alpha is running and connected to 1 other node'
-shows 2 'Everything has been sent: 8 events'
-shows 3 '1 hand-over waits for a total'
-shows 5 'Nothing needs you'
+begins_with 1 'alpha is running and connected to 1 other node'
+begins_with 2 'Everything has been sent: 8 events'
+begins_with 3 '1 hand-over waits for a total'
+begins_with 5 'Nothing needs you'
 FRENCH=1 seen alpha status
-shows 1 'alpha fonctionne et est connecté à 1 autre nœud'
-shows 2 'Tout est envoyé.: 8 événements'
+begins_with 1 'alpha fonctionne et est connecté à 1 autre nœud'
+begins_with 2 'Tout est envoyé.: 8 événements'
 FRENCH=1 seen alpha 'status --detail'
-shows 11 'clé de liaison'
+begins_with 11 'clé de liaison'
 FRENCH=1 seen alpha peers
-shows 2 '^authority'
+begins_with 2 '^authority'
 
 say "a node that is no member yet"
 trac beta init workshop --authority "$VKEY" --name beta --peer "$JOIN" >/dev/null
@@ -58,8 +55,8 @@ saved beta
 start beta
 receive beta 5CG8123ABE
 FRENCH=1 seen beta status
-shows 1 "^! ce nœud n'est pas encore membre"
-shows 5 "1 événement attend d'être envoyé"
+begins_with 1 "^! ce nœud n'est pas encore membre"
+begins_with 5 "1 événement attend d'être envoyé"
 
 say "a lot of which one device is missing, and one that left with its data"
 trac alpha record --quiet --kind donation_announced lot=MAIRIE-7 donor_type=state count=2 \
@@ -70,11 +67,11 @@ trac alpha record --quiet identified serial=CZC0001A maker=HP device_type=laptop
 trac alpha record --quiet made_available serial=CZC0001A maker=HP mode=donation \
 	recipient_type=final_user public=everyone department=31
 FRENCH=1 seen alpha 'lot mairie-7'
-shows 1 '^! Il manque 1 appareil annoncé'
-shows 2 'annoncés.: 2, arrivés.: 1'
+begins_with 1 '^! Il manque 1 appareil annoncé'
+begins_with 2 'annoncés.: 2, arrivés.: 1'
 wait_for 20 "the alarm is found" field_is alpha alarms 1
 FRENCH=1 seen alpha status
-shows 1 '^! 1 appareil est parti sans preuve que ses données'
+begins_with 1 '^! 1 appareil est parti sans preuve que ses données'
 
 say "alone, with events that wait"
 wait_for 60 "another node holds all" delivered alpha 12
@@ -82,12 +79,12 @@ stop authority
 wait_for 20 "the link is down" field_is alpha links 0
 receive alpha 5CG8123ABF
 FRENCH=1 seen alpha status
-shows 4 "n'est connecté à aucun autre nœud"
-shows 6 "1 événement attend d'être envoyé. L'envoi se fera à la prochaine connexion"
+begins_with 4 "n'est connecté à aucun autre nœud"
+begins_with 6 "1 événement attend d'être envoyé. L'envoi se fera à la prochaine connexion"
 # the next attempt finds nobody
 nobody_there() { FRENCH=1 seen alpha peers && grep -q "rien n'y écoute" "$WORK/seen"; }
 wait_for 30 "alpha tried again" nobody_there
-shows 2 "^authority .*rien n'y écoute"
+begins_with 2 "^authority .*rien n'y écoute"
 
 say "words in the language of the session"
 for words in 'en external, network' 'fr donateur, autre atelier'; do
@@ -100,6 +97,6 @@ trac gamma init Atelier --authority "$VKEY" --name gamma >/dev/null || fail "« 
 say "trac alone"
 # shellcheck disable=SC2016  # the shell on the terminal expands it
 FRENCH=1 seen alpha '; echo code $?'
-shows 7 'web .*navigateur'
+begins_with 7 'web .*navigateur'
 grep -q '^code 64' "$WORK/seen" || fail "another exit code: $(cat "$WORK/seen")"
 check_all

@@ -3,10 +3,7 @@
 # for one key, so an index that filed them together would record the last ones twice.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 # events FIRST LAST

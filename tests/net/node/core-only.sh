@@ -3,10 +3,7 @@
 # network. A command of the application then says what to install.
 # area: node
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 mkdir "$WORK/source"
 tar -c --exclude=cli/workshop Makefile README.md LICENSE cli conf daemon doc proto store systemd \

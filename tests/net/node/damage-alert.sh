@@ -2,10 +2,7 @@
 # Damage that any command finds raises an alert, which lasts until the repair.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 has_alert() { json_matches ".alerts | tostring | test(\"$1\")" trac alpha status --json; }
 check_alert() {

@@ -3,18 +3,8 @@
 # or without peers, and reports a healthy one.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# runs where it may mount a disk
-if [ -z "${OWN_WORLD:-}" ]; then
-	own=(--mount)
-	[ "$(id -u)" = 0 ] || own+=(--user --map-root-user)
-	unshare "${own[@]}" true 2>/dev/null ||
-		{ echo "not possible: this machine gives no mount namespaces"; exit 0; }
-	OWN_WORLD=1 exec unshare "${own[@]}" bash tests/net/node/doctor.sh
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --map-root-user --mount
 
 # doctor NAME EXIT LINE...: trac doctor must exit with that code, and each LINE
 # must match the beginning of a line

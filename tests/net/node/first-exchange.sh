@@ -4,10 +4,7 @@
 # An offline node waits for nothing.
 # area: node
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 stop_nodes() {
 	local status=$? name

@@ -3,10 +3,7 @@
 # join.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 trac alpha init workshop --authority "$VKEY" --name alpha --commune 31555 >/dev/null

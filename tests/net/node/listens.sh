@@ -3,11 +3,7 @@
 # loopback if that is a loopback address.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 
 is_listening() { (exec 3<>"/dev/tcp/127.0.0.1/$1"); }

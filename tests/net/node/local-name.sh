@@ -2,15 +2,9 @@
 # A peer is found by its .local name, and an unknown .local name is explained.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# multicast stays in a network namespace of this test
-if [ "${1:-}" != inside ] && unshare -rn true 2>/dev/null; then
-	exec unshare -rn tests/net/node/local-name.sh inside
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-[ "${1:-}" = inside ] || may_be_apart || exit 0
+. "$(dirname "$0")/../begin.bash"
+# Multicast stays in a network namespace of this test.
+enter_namespaces --map-root-user --net
 ip link set lo up multicast on
 
 # answers as Avahi does for a one-shot query: by unicast, with the question repeated

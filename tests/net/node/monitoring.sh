@@ -2,10 +2,7 @@
 # The log reports good news with a time, and an address serves monitoring and nothing else.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 logged() { grep -Eq "$1" "$WORK/alpha/tracd.log"; }
 status_of() { curl -s -o "$WORK/body" -w '%{http_code}' -H 'Host: node.example' "http://127.0.0.1:$metrics$1"; }

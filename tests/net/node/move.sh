@@ -3,11 +3,7 @@
 # the commands of the manual. The first change is announced, and the second is not.
 # area: node
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/region.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/region.bash
 
 # follow PAGE#SECTION NODE COMMAND [PLACEHOLDER=VALUE...]: runs a command that the section shows

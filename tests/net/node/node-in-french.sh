@@ -2,10 +2,7 @@
 # What a node tells its administrator in French is French to its end, with what to do.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 export LANGUAGE=fr NO_COLOR=1
 

@@ -3,11 +3,7 @@
 # nodes agree. A silent workshop is not retired while an absent member may hold its last events.
 # area: node
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/region.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/region.bash
 
 count_received() { trac "$1" indicators I01 --from 2025-03 --to 2025-03 --json; }

@@ -3,10 +3,7 @@
 # hub, and trac scope reports that the scope "own" is not in effect. A second hub changes both.
 # area: node
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha --commune 31555

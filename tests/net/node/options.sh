@@ -3,10 +3,7 @@
 # answer a mistake with the way forward.
 # area: node
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # found NAME OPTION...: creates an authority, which this test never starts
 found() { trac "$1" init authority --network try.example --name server "${@:2}"; }

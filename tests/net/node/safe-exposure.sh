@@ -2,10 +2,7 @@
 # No default opens the logs to a port, or the authority to the API, and no key is replaced unasked.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 in_terminal() { script -qec "'$BIN/trac' --home '$WORK/authority' $1" /dev/null <<<"$2"; }
 key_of() {

@@ -3,20 +3,8 @@
 # its own user, two members of its group use it, and another user has no access.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-if [ "$(id -u)" != 0 ]; then
-	echo "not possible: only root can be several users"
-	exit 0
-fi
-# runs in its own namespaces, with its own users, /var/lib and network
-if [ -z "${OWN_WORLD:-}" ]; then
-	unshare --mount --net true 2>/dev/null ||
-		{ echo "not possible: this machine gives no mount namespaces"; exit 0; }
-	OWN_WORLD=1 exec unshare --mount --net bash tests/net/node/service.sh
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --mount --net
 ip link set lo up
 # LeakSanitizer must trace the process, which the kernel forbids after trac has
 # changed its user

@@ -2,11 +2,7 @@
 # trac import accepts what trac export events writes.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/alone.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/alone.bash
 
 make_standalone old

@@ -2,11 +2,7 @@
 # A month keeps its totals after a recipient is forgotten and deleted.
 # area: node
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/alone.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/alone.bash
 make_standalone alpha
 for serial in 5CG610{1..3}AAA; do refurbish alpha "$serial"; done

@@ -2,11 +2,7 @@
 # A standalone workshop joins a network under another name, with its history and private data.
 # area: node
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/alone.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/alone.bash
 confirming not_arrived
 

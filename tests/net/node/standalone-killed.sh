@@ -2,11 +2,7 @@
 # A kill of trac or tracd at any write of the conversion loses nothing.
 # area: node
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/alone.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/alone.bash
 
 installed strace || { say "missing: strace"; exit 0; }

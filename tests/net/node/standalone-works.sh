@@ -2,11 +2,7 @@
 # A standalone workshop records, signs, certifies, erases names and restores its backups.
 # area: node
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/alone.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/alone.bash
 
 refused 64 'needs its name and its commune' trac lac init standalone --name lac

@@ -3,11 +3,7 @@
 # Files that a released version imported in the zone of its machine still count as recorded.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/zones.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/zones.bash
 confirming not_arrived
 

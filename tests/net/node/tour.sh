@@ -2,10 +2,7 @@
 # The tutorial works when it is pasted into a terminal, and prints what it shows, in both languages.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # Prints the commands, without the first block, which builds the programs.
 commands() { awk '/^```sh$/ { inside = ++block; next } /^```$/ { inside = 0 } inside > 1' "$1"; }

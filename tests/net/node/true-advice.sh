@@ -3,10 +3,7 @@
 # and their advice helps, in a network without a hub.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 doctor() { trac "$1" doctor --json 2>/dev/null || true; }
 check() { printf '.checks[] | select(.check == "%s") | %s' "$1" "$2"; }

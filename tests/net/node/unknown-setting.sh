@@ -2,10 +2,7 @@
 # The error for an unknown setting says how to list the settings.
 # area: node
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 advice='tracd --print-sample'
 make_authority

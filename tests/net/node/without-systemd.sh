@@ -2,10 +2,7 @@
 # tracd-run runs a hub and the jobs of its timers, and leaves nothing behind when tracd stops.
 # area: node
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 late_clock || exit 0
 export TRAC_HOME=$WORK/lille TZ=UTC
 

@@ -3,11 +3,7 @@
 # usage: agreement.sh [SEED [COUNT]]
 # area: pages
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 
 START_HUB=start_public_hub network lac pont

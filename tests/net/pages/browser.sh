@@ -1,15 +1,10 @@
 #!/usr/bin/env bash
 # The public pages in a browser: Chromium shows examples of them at the width of a telephone and of
 # a desk, light and dark, and axe-core finds nothing that shuts people out.
-# KEEP=DIR keeps pictures of them there, to be looked at.
+# PICTURES=DIR keeps pictures of them there, to be looked at.
 # area: pages
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-pictures=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 need_built unit/test_pages
 can_browse || exit 0
 work=$WORK axe=$NPM/node_modules/axe-core/axe.min.js
@@ -55,12 +50,12 @@ check() {
 		grep -o 'LOOKED [a-z].*' >"$work/said" || true
 	[ "$(grep -c ' [1-9][0-9]* good$' "$work/said")" -eq "$count" ] ||
 		{ echo "FAILED: $1, of $count pages:"; cat "$work/said"; exit 1; }
-	[ "$pictures" ] || return 0
+	[ "${PICTURES:-}" ] || return 0
 	for page in "$work"/*[a-z].html; do
 		page=$(basename "$page" .html)
 		[[ $page == *checked || $page == all ]] ||
-			browse "$work/$page.html" "${@:2}" --screenshot="$pictures/$page-$1.png" \
-				>/dev/null
+			browse "$work/$page.html" "${@:2}" \
+				--screenshot="$PICTURES/$page-$1.png" >/dev/null
 	done
 }
 count=$(tr -cd , <<<"$pages" | wc -c)

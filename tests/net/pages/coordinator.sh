@@ -1,15 +1,11 @@
 #!/usr/bin/env bash
 # The coordinator's page sorts its workshops, names what is urgent, shows no zero for a workshop
 # that has recorded nothing, and invites a new one.
-# KEEP=DIR keeps the page and its stylesheet there.
+# PICTURES=DIR keeps the page and its stylesheet there.
 # area: pages
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-kept=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+kept=${PICTURES:-}
 
 make_authority
 make_node workshop alpha --commune 31555 --title 'Atelier <Alpha>'

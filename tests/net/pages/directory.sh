@@ -1,14 +1,9 @@
 #!/usr/bin/env bash
 # A hub lists all workshops, with a contact only while its workshop consents. Members learn the
-# hub's public address. KEEP=DIR keeps pictures of the directory there.
+# hub's public address. PICTURES=DIR keeps pictures of the directory there.
 # area: pages
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-pictures=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # setting NODE LINE
 setting() { sed -i "/^${2%% *} /d" "$WORK/$1/tracd.conf" && say "$2" >>"$WORK/$1/tracd.conf"; }
@@ -84,7 +79,7 @@ for language in 'fr ;' 'en ,'; do
 done
 
 if can_browse; then
-	ADDRESS=$site KEEP=$pictures NPM=$NPM CHROMIUM=$CHROMIUM \
+	ADDRESS=$site NPM=$NPM CHROMIUM=$CHROMIUM \
 		PATHS='/workshops /workshops?q=31 /workshops?q=09&lang=en /workshops?q=x' \
 		node tests/lib/public_body.mjs
 fi

@@ -3,10 +3,7 @@
 # and a browser, where there is one.
 # area: pages
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 get() { visit -o "$WORK/page" -w '%{http_code}' "$@"; }
@@ -15,7 +12,7 @@ is() { # STATUS CURL-ARGUMENT...
 	got=$(get "${@:2}")
 	[ "$got" = "$1" ] || fail "${*:2}: $got, not $1: $(head -c 300 "$WORK/page")"
 }
-says() { grep -qF -- "$1" "$WORK/page" || fail "no \"$1\" in: $(head -c 3000 "$WORK/page")"; }
+page_has() { grep -qF -- "$1" "$WORK/page" || fail "no \"$1\" in: $(head -c 3000 "$WORK/page")"; }
 never() { ! grep -qiF -- "$1" "$WORK/page" || fail "the page says \"$1\""; }
 
 make_authority
@@ -41,10 +38,10 @@ world=http://127.0.0.1:$port
 
 say "a hub without data has a page"
 is 200 "$url/"
-says 'lang="fr"'
-says 'Hub &#60;RhinOcc&#62; &#38; Cie'
+page_has 'lang="fr"'
+page_has 'Hub &#60;RhinOcc&#62; &#38; Cie'
 is 200 -H 'Accept-Language: en-GB,fr;q=0.5' "$url/"
-says 'lang="en"'
+page_has 'lang="en"'
 
 say "a laptop is refurbished, and given to a household"
 year=$(published_year)
@@ -70,17 +67,17 @@ report_households rhinocc alpha
 size=$(field alpha own_size)
 signed() { is 200 "$url/d/$label" && grep -q 'sont signés' "$WORK/page"; }
 wait_for 20 "all is signed" signed
-says "Reconditionné en janvier $year, "
-says "Reçu <small>2"
-says 'Core i5-8350U'
-says 'Haute-Garonne (31)'
-says 'Ordinateur portable HP EliteBook 840'
-says 'Sans anciennes données, selon'
-says 'tout marche'
-says '11 fonctions testées'
-says '6 mois'
-says '<strong>Atelier Garonne</strong>'
-says '<a href="mailto:sav@garonne.example">sav@garonne.example</a>, <a href="tel:0500000000">'
+page_has "Reconditionné en janvier $year, "
+page_has "Reçu <small>2"
+page_has 'Core i5-8350U'
+page_has 'Haute-Garonne (31)'
+page_has 'Ordinateur portable HP EliteBook 840'
+page_has 'Sans anciennes données, selon'
+page_has 'tout marche'
+page_has '11 fonctions testées'
+page_has '6 mois'
+page_has '<strong>Atelier Garonne</strong>'
+page_has '<a href="mailto:sav@garonne.example">sav@garonne.example</a>, <a href="tel:0500000000">'
 for secret in 73282932000074 5CG8123ABC S4EUNX0M715 9900 '99,00' low_income modeste Tarn; do
 	never "$secret"
 done
@@ -121,7 +118,7 @@ trac alpha show "$drawn" >"$WORK/out"
 grep -q 5CG8124DEF "$WORK/out" || fail "the label is not of the device: $(cat "$WORK/out")"
 known() { [ "$(get "$world/d/$drawn")" = 200 ]; }
 wait_for 20 "the hub knows the label" known
-says 'Ordinateur portable'
+page_has 'Ordinateur portable'
 
 say "a disk that was erased in another device is told with its day"
 trac alpha record --quiet data_erased serial=5CG8125GHI maker=HP medium.serial=S4EUALONE \
@@ -140,7 +137,7 @@ trac alpha record --quiet tested serial=5CG8124DEF maker=HP grid=standard grid_v
 	date="$year-01-06"
 partly() { is 200 "$world/d/$drawn?lang=en" && grep -q 'Partly tested</h2>' "$WORK/page"; }
 wait_for 20 "the page shows the test" partly
-says 'Not tested: pointer, storage, memory, battery'
+page_has 'Not tested: pointer, storage, memory, battery'
 never 'everything works'
 
 stop alpha
@@ -153,12 +150,12 @@ say "the figures follow"
 counted() { is 200 "$url/figures.json?department=31" && grep -q '"refurbished": 1' "$WORK/page"; }
 # a page keeps figures a hundred times as long as it waited for them
 wait_for 600 "the laptop is counted" counted
-says '"source": "Hub <RhinOcc> & Cie"'
-says '"since_2023": {"given": null, "given_confirmed": null, "refurbished": 1'
+page_has '"source": "Hub <RhinOcc> & Cie"'
+page_has '"since_2023": {"given": null, "given_confirmed": null, "refurbished": 1'
 is 200 "$url/?department=31&period=$year"
-says '<strong>1</strong> remis à des bénéficiaires'
+page_has '<strong>1</strong> remis à des bénéficiaires'
 is 200 "$url/departments.csv"
-says '31,Haute-Garonne,,,1,1,'
+page_has '31,Haute-Garonne,,,1,1,'
 is 200 "$url/months.csv"
 is 400 "$url/?department=99"
 
@@ -172,13 +169,13 @@ wait_for 20 "the page says that it is back" says_so 'Cet appareil est dans un at
 later 02 repaired operation=keyboard result=success
 later 03 made_available to_owner=yes
 wait_for 20 "the page says that its user has it" says_so 'Rendu à son utilisateur après une réparation'
-says "mois a pris fin le 2 juillet $year"
+page_has "mois a pris fin le 2 juillet $year"
 never 'ouvrez pas'
 
 say "two doors: the world gets the pages alone"
 for path in /metrics /health /ready /witness/add-checkpoint /logs/alpha/checkpoint; do
 	is 404 -H 'Accept: text/html' "$world$path"
-	says '<html lang="fr">'
+	page_has '<html lang="fr">'
 done
 is 200 "$url/metrics"
 is 200 -H 'Host: hub.example' "$world/"
@@ -194,7 +191,7 @@ is 200 -H "X-Forwarded-For: 198.51.100.7" "$world/d/$label"
 
 say "the page that checks proofs has the key of the authority"
 is 200 "$world/verify"
-says "content=\"$VKEY\""
+page_has "content=\"$VKEY\""
 
 say "a setting turns pages off"
 stop rhinocc

@@ -2,10 +2,7 @@
 # The hub's public address reaches certificates, the application and an offline workshop.
 # area: pages
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 may_be_apart || exit 0
 
 label_has() { json_matches ".code | startswith(\"$2\")" trac "$1" label new --json; }
@@ -59,7 +56,7 @@ wait_for 30 "the offline workshop has the address" label_has offline https://lil
 wait_for 30 "the hub lists the offline workshop's contact" lists offline@atelier.example
 
 say "the hub keeps the listings on disk"
-saved_listings() { [ "$(private_sql lille "SELECT count(*) FROM facts WHERE name LIKE 'listing %'")" = 6 ]; }
+saved_listings() { [ "$(private_sql lille "SELECT count(*) FROM member_listings")" = 6 ]; }
 wait_for 30 "the hub has saved them" saved_listings
 stop lille
 start lille

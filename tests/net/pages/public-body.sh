@@ -1,15 +1,10 @@
 #!/usr/bin/env bash
 # The public pages as a public body needs them: who answers for them, errors, caches, limits, and a
 # browser of 320 pixels.
-# KEEP=DIR keeps pictures of the pages there, to be looked at.
+# PICTURES=DIR keeps pictures of the pages there, to be looked at.
 # area: pages
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-pictures=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node hub rhinocc --title 'Hub RhinOcc' --http 127.0.0.1:0
@@ -37,15 +32,15 @@ get() {
 	got=$(visit -H 'Accept: text/html,*/*' -D "$WORK/head" -o "$WORK/page" -w '%{http_code}' "${@:2}")
 	[ "$got" = "$1" ] || fail "${*:2}: $got, not $1: $(head -c 300 "$WORK/page")"
 }
-says() { grep -qF -- "$1" "$WORK/page" || fail "no \"$1\" in: $(tail -c 3000 "$WORK/page")"; }
+page_has() { grep -qF -- "$1" "$WORK/page" || fail "no \"$1\" in: $(tail -c 3000 "$WORK/page")"; }
 heads() { grep -qix -- "$1"$'\r' "$WORK/head" || fail "no \"$1\" in: $(cat "$WORK/head")"; }
 value() { sed -n "s/^$1: \(.*\)\r$/\1/Ip" "$WORK/head"; }
 
 say "every error is a page in French"
 error() { # STATUS CURL-ARGUMENT...
 	get "$@"
-	says '<html lang="fr">'
-	says '<h1>'
+	page_has '<html lang="fr">'
+	page_has '<h1>'
 }
 error 404 "$world/nothing"
 error 404 "$world/d/%00"
@@ -94,27 +89,27 @@ get 404 "${from[@]}" "$world/d/k7qx3m9tc"
 say "titles name what was chosen"
 year=$(date +%Y)
 get 200 "$world/?department=31&period=$year-01"
-says "<title>Haute-Garonne (31), en janvier $year – "
+page_has "<title>Haute-Garonne (31), en janvier $year – "
 
 say "who answers for the pages"
 get 200 "$world/legal"
-says 'Association &#60;RhinOcc&#62;, 1 rue des Arts'
-says 'Camille Exemple'
-says 'Hébergeur Exemple'
-says 'contact@hub.example'
+page_has 'Association &#60;RhinOcc&#62;, 1 rue des Arts'
+page_has 'Camille Exemple'
+page_has 'Hébergeur Exemple'
+page_has 'contact@hub.example'
 get 200 "$world/accessibility"
-says 'RGAA'
-says 'Défenseur des droits'
-says 'contact@hub.example'
+page_has 'RGAA'
+page_has 'Défenseur des droits'
+page_has 'contact@hub.example'
 get 200 "$world/"
-says 'href="./accessibility'
-says 'href="./legal'
+page_has 'href="./accessibility'
+page_has 'href="./legal'
 
 if ! can_browse; then
 	check_all
 	exit 0
 fi
 say "pages in a browser"
-NPM=$NPM KEEP=$pictures ADDRESS=$world node tests/lib/public_body.mjs ||
+NPM=$NPM ADDRESS=$world node tests/lib/public_body.mjs ||
 	fail "in the browser"
 check_all

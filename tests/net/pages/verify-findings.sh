@@ -1,14 +1,10 @@
 #!/usr/bin/env bash
 # The page /verify reports a departure without a wipe, although the certificate is validly signed.
-# KEEP=DIR keeps the certificate, its bundle and the page there.
+# PICTURES=DIR keeps the certificate, its bundle and the page there.
 # area: pages
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-kept=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+kept=${PICTURES:-}
 installed chromium || { say "missing: chromium, so the page /verify is not tested"; exit 0; }
 
 make_authority

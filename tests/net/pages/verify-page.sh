@@ -5,10 +5,7 @@
 # to nothing that trac verify refuses.
 # area: pages
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming already_here repeated
 
 command -v chromium >/dev/null || { say "missing: chromium, so the page /verify is not tested"; exit 0; }

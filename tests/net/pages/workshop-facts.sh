@@ -3,11 +3,7 @@
 # pages show a new workshop as new, a renamed one by its new name, and a closed one as closed.
 # area: pages
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 
 START_HUB=start_public_hub network lac pont

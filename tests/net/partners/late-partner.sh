@@ -3,10 +3,7 @@
 # told, also when the event names only the disk.
 # area: partners
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming disputed
 
 rec() { # NODE KIND FIELD=VALUE...

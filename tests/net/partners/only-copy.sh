@@ -4,10 +4,7 @@
 # it holds a log is not believed.
 # area: partners
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 late_clock || exit 0
 need_built liar/tracd
 LIAR=$(cd "$BUILD/liar" && pwd)

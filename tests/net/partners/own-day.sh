@@ -3,14 +3,11 @@
 # scanned, wiped, listed and certified; first with hubs, then with the cable pulled.
 # area: partners
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 works() { "$@" >"$WORK/out" 2>&1 || fail "$*: $(cat "$WORK/out")"; }
-says() { grep -q -- "$1" "$WORK/out" || fail "not said: $1; but: $(cat "$WORK/out")"; }
-shows() { trac beta show "$1" >"$WORK/out" 2>&1 && grep -q "$2" "$WORK/out"; }
+output_has() { grep -q -- "$1" "$WORK/out" || fail "not said: $1; but: $(cat "$WORK/out")"; }
+history_has() { trac beta show "$1" >"$WORK/out" 2>&1 && grep -q "$2" "$WORK/out"; }
 send() { # SERIAL: alpha gives the device to beta
 	works trac alpha record --quiet received serial="$1" maker=HP origin=external \
 		donor_type=school device_type=laptop commune=31555
@@ -36,7 +33,7 @@ day() {
 	works trac beta import --quiet "$WORK/list.csv"
 	works trac beta stock
 	works trac beta stock --json
-	says "$serial"
+	output_has "$serial"
 	echo "$serial" >"$WORK/list"
 	works trac beta proof --devices "$WORK/list" --out "$WORK/proof-$serial" --pending "$@"
 }
@@ -52,7 +49,7 @@ done
 say "with hubs"
 joined alpha
 send 5CG0000001
-wait_for 30 "beta knows what comes" shows 5CG0000001 'ent to beta'
+wait_for 30 "beta knows what comes" history_has 5CG0000001 'ent to beta'
 day 5CG0000001
 signed() { trac beta show 5CG0000001 | grep -q 'All lines are signed'; }
 wait_for 20 "all is signed" signed
@@ -70,11 +67,11 @@ works trac beta record --json data_erased serial=5CG0000003 maker=HP medium.seri
 wiped=$(sed -n 's/.*"reference": "\([^"]*\)".*/\1/p' "$WORK/out" | head -n 1)
 for asked in 5CG0000003 "$wiped"; do
 	works trac beta show "$asked"
-	says 'S4EUNX0003: erased'
+	output_has 'S4EUNX0003: erased'
 done
 works trac beta record --quiet corrected target="$wiped" reason=did_not_occur
 works trac beta show 5CG0000003
-says '1 correction was made'
+output_has '1 correction was made'
 # only hubs know in which device that disk is
 wipe=(medium.serial=S4EUNX0004 medium.type=ssd level=clear technique=overwrite tool=nwipe
 	verification=full commune=59350)
@@ -85,19 +82,19 @@ erased() { trac metz show 5CG0000004 | grep -q 'S4EUNX0004: erased'; }
 wait_for 20 "metz holds it" erased
 works trac beta record --quiet data_erased "${wipe[@]}" result=failure
 works trac beta show 5CG0000004
-says 'S4EUNX0004: DATA ON IT'
+output_has 'S4EUNX0004: DATA ON IT'
 works trac authority member rotate --yes "$WORK/rotation"
 
 say "with the cable pulled"
 send 5CG0000002
-followed() { shows 5CG0000002 'ent to beta' && ! grep -q 'one hub' "$WORK/out"; }
+followed() { history_has 5CG0000002 'ent to beta' && ! grep -q 'one hub' "$WORK/out"; }
 wait_for 30 "beta knows what comes" followed
 wait_for 30 "beta keeps the log of alpha" grep -q 'alpha is now a partner' "$WORK/beta/tracd.log"
 wait_for 30 "all of it" field_is beta missing 0
 for hub in lille metz authority; do stop $hub; done
-alone() { shows 5CG0000002 'Results from this node only'; }
+alone() { history_has 5CG0000002 'Results from this node only'; }
 wait_for 60 "beta notices" alone
-says 'ent to beta'
+output_has 'ent to beta'
 day 5CG0000002 --here
 works trac beta alarms
 works trac beta search 5CG000000

@@ -3,10 +3,7 @@
 # says when they are away.
 # area: partners
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 rec() { # NODE KIND SERIAL FIELD=VALUE...
 	local node=$1 kind=$2 serial=$3

@@ -3,11 +3,7 @@
 # are only at the servers or only at its peer.
 # area: partners
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/partners/peers.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/partners/peers.bash
 
 back_up() {

@@ -3,11 +3,7 @@
 # while all servers are off, and one carries the events of the other to the hubs.
 # area: partners
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/partners/peers.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/partners/peers.bash
 
 make_region

@@ -3,10 +3,7 @@
 # here is lost, and the store is sound each time. KILLS of either (3), EVENTS (5000).
 # area: partners
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 KILLS=${KILLS:-3}
 EVENTS=${EVENTS:-5000}

@@ -4,10 +4,7 @@
 # erased. Nobody may see a difference, also when the devices come back, here or elsewhere.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 ALL=(0 1 2 3 4 5 6 7 8 9)
 record() { trac "$1" record --quiet --no-names "${@:2}" commune=59350; }

@@ -3,17 +3,14 @@
 # told of the other, and no life loses anything by it.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived not_counted
 
 NAME=Kowalczyk
 day=(date=2025-03-05T10:00:00Z commune=59350)
 record() { trac "$1" record --quiet --no-names "${@:2}" "${day[@]}"; }
-says() { grep -rqsia "$NAME" "$WORK/$1"; }
-silent() { ! says "$1"; }
+has_name() { grep -rqsia "$NAME" "$WORK/$1"; }
+silent() { ! has_name "$1"; }
 erase() { trac "$1" erase --name "$NAME" --yes "${@:2}" >"$WORK/out" 2>&1; }
 # refuses NODE WORDS: a hub gives its reason only when it has received the corrected entries
 refuses() { ! erase "$1" && grep -q -- "$2" "$WORK/out"; }

@@ -3,10 +3,7 @@
 # area: privacy
 # cost: light sanitized
 # usage: erase-everywhere.sh [DEVICES]
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 devices=${1:-2000}
 home=$WORK/alpha bench=$WORK/alpha/bench
 

@@ -2,10 +2,7 @@
 # An erasure calls no member too old, not even one that is switched off and has recorded nothing.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop lac --commune 31555

@@ -5,10 +5,7 @@
 # cannot be erased is told.
 # area: privacy
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received repeated
 
 NAME=Kowalczyk
@@ -21,18 +18,12 @@ hub() {
 	start "$1"
 }
 record() { trac alpha record --quiet --no-names "$@" date=2025-03-05T10:00:00Z commune=59350; }
-# says NODE: whether any file of its home has the name
-says() { grep -rqsia "${2-$NAME}" "$WORK/$1"; }
-silent() { ! says "$@"; }
+# has_name NODE: whether any file of its home has the name
+has_name() { grep -rqsia "${2-$NAME}" "$WORK/$1"; }
+silent() { ! has_name "$@"; }
 # tells NODE IDENT WORDS: whether trac show has them
 tells() { grep -q "$3" <(trac "$1" show "$2" --json); }
 verdicts() { trac beta show 5CG8ERASE1 --json | grep -E '"(rule|verdict|reason)"'; }
-refused() {
-	local words=$1
-	shift
-	if "$@" >"$WORK/out" 2>&1; then fail "not refused: $*"; fi
-	grep -q "$words" "$WORK/out" || fail "$*: $(cat "$WORK/out")"
-}
 genuine() { "$BIN/trac" verify "$1" --authority "$VKEY" | grep -q "genuine"; }
 cleared() { trac alpha erase --status | grep -q "All members have confirmed"; }
 
@@ -55,7 +46,7 @@ record received serial=5CG8OTHER2 maker=HP origin=external donor_type=school dev
 rm "$WORK/note.txt"
 for node in "${NODES[@]}"; do
 	wait_for 20 "$node holds all" field_is "$node" entries 3
-	says "$node" || fail "$node has no name to erase"
+	has_name "$node" || fail "$node has no name to erase"
 done
 verdicts >"$WORK/before.txt"
 trac beta show 5CG8ERASE1 --proof "$WORK/before" >/dev/null
@@ -66,10 +57,10 @@ trac alpha backup "$WORK/kept/saved" >/dev/null
 cp -a "$WORK/alpha/keys" "$WORK/kept/keys"
 
 say "nothing goes by halves, or without a question"
-refused "alpha/1 also contains it" trac alpha erase alpha/0 --name "$NAME" --yes
-refused "does not contain" trac alpha erase alpha/2 --name "$NAME" --yes
-refused "not an event of this node" trac beta erase alpha/0 --name "$NAME" --yes
-refused "add --yes" trac alpha erase --name "$NAME" </dev/null
+refused 77 "alpha/1 also contains it" trac alpha erase alpha/0 --name "$NAME" --yes
+refused 1 "does not contain" trac alpha erase alpha/2 --name "$NAME" --yes
+refused 65 "not an event of this node" trac beta erase alpha/0 --name "$NAME" --yes
+refused 64 "add --yes" trac alpha erase --name "$NAME" </dev/null
 field_is alpha entries 3 || fail "something was recorded"
 
 say "the name goes, while one node is off"
@@ -130,7 +121,7 @@ say "the author comes back from an old backup"
 stop alpha
 rm -r "$WORK/alpha"
 trac alpha restore --from "$WORK/kept/saved" --keys "$WORK/kept/keys" >/dev/null
-says alpha || fail "the backup has no name to erase"
+has_name alpha || fail "the backup has no name to erase"
 start alpha
 wait_for 60 "it has its log again" field_is alpha quarantine false
 wait_for 60 "it has the name in no file" silent alpha
@@ -145,14 +136,16 @@ grep -q '"x-' <(trac alpha show 5CG8OTHER2 --json) || fail "it names who took it
 for node in authority lille lyon alpha beta; do
 	wait_for 60 "$node has the recipient in no file" silent "$node" kerambrun
 done
-refused "no event of this node contains" trac alpha erase --yes <<<beta
+refused 1 "no event of this node contains" trac alpha erase --yes <<<beta
 
 say "what stays is told: a contact, a title"
 sed -i '/^contact/d; /^title/d; 1i contact = "Nolwenn Garlantezec"\ntitle = "Chez Garlantezec"' \
 	"$WORK/alpha/tracd.conf"
 trac alpha reload >/dev/null
-refused "list of members. It cannot be erased there" trac alpha erase --name garlantezec --yes
-refused "Change that line, then run trac reload" trac alpha erase --name garlantezec --yes
+exits 1 trac alpha erase --name garlantezec --yes
+for text in "list of members. It cannot be erased there" "Change that line, then run trac reload"; do
+	grep -qF "$text" "$WORK/out" || fail "no \"$text\" in: $(<"$WORK/out")"
+done
 receive alpha 5CG8OTHER3
 contacted() { grep -qa "$1" <(trac lille show 5CG8OTHER3 --proof /dev/stdout); }
 wait_for 20 "the contact is published" contacted Garlantezec
@@ -169,7 +162,7 @@ asks() { grep -qi "$1" <(trac alpha privacy person --json <<<zielinski); }
 asks "don Zielinski" || fail "the text is not told"
 asks 5CG8OTHER4 || fail "the event with its code is not told"
 trac alpha erase --yes <<<zielinski >/dev/null
-if asks "don Zielinski" || says alpha zielinski; then fail "it is still there"; fi
+if asks "don Zielinski" || has_name alpha zielinski; then fail "it is still there"; fi
 silence() { grep -q "No event, note, list" <(trac alpha privacy person <<<"$1"); }
 wait_for 30 "a person is told that there is nothing" silence nobody-at-all
 

@@ -2,10 +2,7 @@
 # An erased name also leaves the catalog, and its hand-over still counts once in the saved sums.
 # area: privacy
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 # Only the catalog has the name in lower case.
 is_in_catalog() { grep -qa kowalczyk "$WORK/alpha/store/data.mdb"; }
 is_gone() { ! grep -qai kowalczyk "$WORK/alpha/store/data.mdb"; }

@@ -2,10 +2,7 @@
 # An auditor is told of every way in which a workshop has changed a hand-over, and of no other.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 serial=5CG7AUDIT1
 # lend PUBLIC DATE ID

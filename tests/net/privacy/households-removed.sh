@@ -3,10 +3,7 @@
 # workshop, once that is switched on. Figures are what they were, and old proofs hold.
 # area: privacy
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received
 export TZ=UTC
 
@@ -17,7 +14,7 @@ as_before() {
 		tests/lib/hand_overs.py compare "$WORK/before${3:-}.json" "$WORK/now.json" "${@:2}"
 }
 same() { figures alpha before && as_before lille; }
-says() { grep -q -- "$3" <(trac "$1" show "$2" --json); }
+history_has() { grep -q -- "$3" <(trac "$1" show "$2" --json); }
 
 open_stored shared-households 0.3.0-early
 for node in authority lille; do start $node; done
@@ -33,8 +30,8 @@ start alpha
 trac alpha record --quiet made_available serial=5CGNEW0001 maker=HP mode=donation department=31 \
 	recipient_type=final_user public=precarious
 wait_for 60 "the hub has the hand-over" shows lille 5CGNEW0001
-! says lille 5CGNEW0001 precarious || fail "the hub reads a new household"
-says lille "$given" ccas-muret || fail "it has moved without being asked"
+! history_has lille 5CGNEW0001 precarious || fail "the hub reads a new household"
+history_has lille "$given" ccas-muret || fail "it has moved without being asked"
 
 say "switched on, households leave the log, also after a kill, and the hub counts the same"
 echo 'move_hand_overs = "yes"' >>"$WORK/alpha/tracd.conf"
@@ -68,7 +65,7 @@ grep -q "in no total\|a detail that I03 needs" <(trac lille indicators --at "$WO
 say "so they do at a node that was away"
 start beta
 wait_for 60 "no file of beta has it" is_gone beta
-if says beta "$given" '"public"'; then fail "beta reads for whom it was"; fi
+if history_has beta "$given" '"public"'; then fail "beta reads for whom it was"; fi
 
 say "a proof of before holds, and the new one lacks nothing of it"
 trac lille show "$given" --proof "$WORK/new.bundle" >/dev/null
@@ -88,10 +85,11 @@ wait_for 60 "the hub has all" knows_all lille alpha
 cap() { trac "$1" show 5CGPRICE1 --json | tr -d ' \n' | grep -o '"price_cap","[^}]*'; }
 cap alpha | grep -q '"false"' || fail "at alpha: $(cap alpha)"
 cap lille | grep -q '"undetermined"' || fail "at the hub: $(cap lille)"
-if says lille 5CGPRICE1 'price_cents\|solidarity_sale' || says lille 5CGPRICE4 price_cents; then
+if history_has lille 5CGPRICE1 'price_cents\|solidarity_sale' ||
+	history_has lille 5CGPRICE4 price_cents; then
 	fail "the hub reads a price"
 fi
-says lille 5CGPRICE4 rental || fail "nobody knows that it comes back"
+history_has lille 5CGPRICE4 rental || fail "nobody knows that it comes back"
 if same >/dev/null; then fail "the hub knows it without a total"; fi
 trac alpha indicators send --yes --quiet
 wait_for 60 "the hub has the sums of prices" same

@@ -3,10 +3,7 @@
 # and of 100 things that name nobody none is refused.
 # area: privacy
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received not_arrived already_gone already_here other_maker \
 	repeated unknown_recipient
 

@@ -3,11 +3,7 @@
 # across an upgrade and a shipment, and only its own donor reads the number.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 
 # record NODE KIND NUMBER DAY FIELD...

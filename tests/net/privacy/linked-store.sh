@@ -2,10 +2,7 @@
 # An erased name leaves the store also when store/ is a symbolic link to another directory.
 # area: privacy
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 is_erased() { ! grep -Rqsia Kowalczyk "$WORK/alpha" "$WORK/disk"; }
 # A small store can also lose a name by chance, when its pages are reused.

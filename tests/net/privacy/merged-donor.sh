@@ -2,11 +2,7 @@
 # A merge of two donors survives a restore, and an erasure of either spelling removes all of them.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 
 gives() {

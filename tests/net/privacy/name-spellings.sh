@@ -2,10 +2,7 @@
 # Every search by name ignores case, accents and ligatures, and tells other alphabets apart.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 DECOMPOSED=$'Nguye\xcc\x82\xcc\x83n'
 arrive() {

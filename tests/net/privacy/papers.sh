@@ -2,10 +2,7 @@
 # The papers that a data-protection officer asks for are filled with what the node knows.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 for hub in lille metz; do
@@ -16,24 +13,24 @@ start alpha
 knows() { [ "$(trac alpha members --json | grep -c '"name"')" = 4 ]; }
 wait_for 20 "alpha knows the members" knows
 
-says() { grep -qF -- "$1" "$WORK/$paper" || fail "$paper does not say \"$1\""; }
+paper_has() { grep -qF -- "$1" "$WORK/$paper" || fail "$paper does not say \"$1\""; }
 for paper in $(trac alpha privacy | cut -d' ' -f1); do
 	trac alpha privacy "$paper" -o "$WORK/$paper"
-	says 'Atelier Garonne'
-	says 'fne.example'
-	says '<li>Hub &lt;lille&gt;</li>'
-	says '<mark>'
+	paper_has 'Atelier Garonne'
+	paper_has 'fne.example'
+	paper_has '<li>Hub &lt;lille&gt;</li>'
+	paper_has '<mark>'
 	grep -n '[{}]' "$WORK/$paper" | grep -v ' { .* }$' && fail "$paper has a word that is not filled"
 done
 paper=register
-says '73282932000074'
-says 'opérateur, transporteur'
-says '<td>effacement</td>'
-says 'Ces totaux ne sont pas toujours anonymes'
+paper_has '73282932000074'
+paper_has 'opérateur, transporteur'
+paper_has '<td>effacement</td>'
+paper_has 'Ces totaux ne sont pas toujours anonymes'
 paper=agreement
-says 'ne pas chercher à en déduire la situation'
-says 'peuvent en déduire la situation'
-says '<td>Authority</td>'
-says 'Notice pour les salariés'
+paper_has 'ne pas chercher à en déduire la situation'
+paper_has 'peuvent en déduire la situation'
+paper_has '<td>Authority</td>'
+paper_has 'Notice pour les salariés'
 trac alpha privacy nonsense 2>"$WORK/out" && fail "there is no such paper"
 grep -q 'incident, register or agreement' "$WORK/out" || fail "$(cat "$WORK/out")"

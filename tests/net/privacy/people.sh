@@ -3,18 +3,9 @@
 # are, and comes back from a backup.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived already_gone repeated
 
-refused() {
-	local words=$1
-	shift
-	if "$@" >"$WORK/out" 2>&1; then fail "accepted: $*"; fi
-	grep -q -- "$words" "$WORK/out" || fail "\"$words\" not said: $(cat "$WORK/out")"
-}
 # said NAME WORDS: trac show says these words of the device at that node
 said() { grep -qF -- "$2" <(trac "$1" show --detail 5CG8301XYZ | tr -s ' \n' ' '); }
 
@@ -70,12 +61,12 @@ trac alpha show 5CG8301XYZ --json >"$WORK/shown"
 for word in tech-2 Dachser 21310555400017; do
 	grep -q "\"$word\"" "$WORK/shown" || fail "$word is no longer said"
 done
-refused "decision" trac alpha record --kind audited serial=5CG8301XYZ operator=Vandenberghe
-refused "called" trac alpha people Vandenberghe
+refused 65 "decision" trac alpha record --kind audited serial=5CG8301XYZ operator=Vandenberghe
+refused 1 "called" trac alpha people Vandenberghe
 
 say "the book is in the backup, and comes back; who is taken out is gone"
 trac alpha people --remove Zabulon --quiet
-refused "called" trac alpha people Zabulon
+refused 1 "called" trac alpha people Zabulon
 trac alpha backup "$WORK/saved" --quiet
 if grep -rqs Zabulon "$WORK/saved"; then fail "the backup has who was taken out"; fi
 stop alpha

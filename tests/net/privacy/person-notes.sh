@@ -3,11 +3,7 @@
 # application. Typed text loses its direction controls.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 
 # give SERIAL NAME: hands a device over, with a personal note and a harmless one

@@ -2,10 +2,7 @@
 # trac privacy person accepts part of a name, lists devices, and shows nobody else's records.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received not_arrived
 
 # shown TEXT... and hidden TEXT...: in the last output

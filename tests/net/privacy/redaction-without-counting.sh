@@ -3,10 +3,7 @@
 # number of alarms. It still removes a redacted name from its logs and from its file.
 # area: privacy
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 LAPTOP=(maker=HP donor_type=company device_type=laptop)
 file=$WORK/lille/store/data.mdb

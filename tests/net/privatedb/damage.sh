@@ -2,10 +2,7 @@
 # Damage to the private database is reported and spreads no further, and a repair keeps the rest.
 # area: privatedb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 workshop() { tests/net/privatedb/workshop.py "$@"; }
 home=$WORK/alpha db=$WORK/alpha/bench/private.db
 advice='trac store repair'

@@ -2,10 +2,7 @@
 # After a crash, the sqlite3 shell recovers a WAL or a journal without damaging the database.
 # area: privatedb
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received
 installed strace || { say "missing: strace"; exit 0; }
 

@@ -2,11 +2,7 @@
 # An operation is stored exactly once, wherever trac or tracd is killed. Usage: kills.sh [COUNT]
 # area: privatedb
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/privatedb/crashes.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/privatedb/crashes.bash
 
 prepare_crashes alpha

@@ -3,10 +3,7 @@
 # area: privatedb
 # cost: light sanitized
 # usage: large.sh [DEVICES]
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 workshop() { tests/net/privatedb/workshop.py "$@"; }
 devices=${1:-1000}
 db=$WORK/alpha/bench/private.db

@@ -2,10 +2,7 @@
 # While another process holds the private database, tracd refuses only what needs it.
 # area: privatedb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 workshop() { tests/net/privatedb/workshop.py "$@"; }
 
 make_authority

@@ -2,11 +2,7 @@
 # A zeroed block in the files of a released version costs only its own lines, and is reported.
 # area: privatedb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/privatedb/old_home.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/privatedb/old_home.bash
 home=$WORK/alpha
 

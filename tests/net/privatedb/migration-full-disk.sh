@@ -2,18 +2,8 @@
 # A migration that meets a full disk loses nothing, and completes once there is room.
 # area: privatedb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-if [ -z "${SMALL_DISK:-}" ]; then
-	if ! unshare -rm true 2>/dev/null; then
-		echo "not possible: this machine gives no mount namespaces"
-		exit 0
-	fi
-	SMALL_DISK=1 exec unshare -rm tests/net/privatedb/migration-full-disk.sh
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/privatedb/old_home.bash
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --map-root-user --mount
 . tests/net/privatedb/old_home.bash
 
 open_stored text-files 0.3.0

@@ -3,11 +3,7 @@
 # area: privatedb
 # cost: light sanitized
 # usage: migration-killed.sh [STEP]    kills at every STEP-th of these calls
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/privatedb/old_home.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/privatedb/old_home.bash
 step=${1:-2}
 build_preload "$WORK/kill_at.so" tests/net/privatedb/kill_at.c

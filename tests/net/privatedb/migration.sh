@@ -2,11 +2,7 @@
 # The private data in the text files of old versions is converted whole.
 # area: privatedb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/privatedb/old_home.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/privatedb/old_home.bash
 
 # has_row NAME TABLE CONDITION

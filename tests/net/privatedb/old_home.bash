@@ -34,7 +34,7 @@ add_bench_files() {
 # value differs with its nonce.
 private_rows() {
 	private_sql "$1" .dump | grep -v '^INSERT INTO \(history\|migrated_files\)' |
-		sed "s/^\(INSERT INTO facts VALUES('forgotten\/[0-9]*'\),.*/\1/" | sort
+		sed "s/^\(INSERT INTO counter_forgotten VALUES([0-9]*\),.*/\1/" | sort
 }
 
 # has_people_or_refuses NODE: trac never shows a part of the private data as if it were all

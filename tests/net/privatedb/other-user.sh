@@ -2,10 +2,7 @@
 # When one user's trac is killed during a write, tracd and the other users continue.
 # area: privatedb
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 if [ "$(id -u)" != 0 ] || ! setpriv --reuid 61001 true 2>/dev/null; then
 	say "not possible: this test needs root, to act as several users"
 	exit 0

@@ -2,11 +2,7 @@
 # Finding, forgetting and erasing a person agree on what a name is, and on where it can be.
 # area: privatedb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 confirming never_received not_arrived reserved
 

@@ -2,11 +2,7 @@
 # A power loss drops no acknowledged operation and doubles none. Usage: power-loss.sh [COUNT]
 # area: privatedb
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/privatedb/crashes.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/privatedb/crashes.bash
 
 prepare_crashes alpha beta

@@ -2,10 +2,7 @@
 # What is typed stays at its workshop, where it is shown, found and saved; others see codes.
 # area: privatedb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 make_authority

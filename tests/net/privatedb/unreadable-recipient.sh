@@ -2,11 +2,7 @@
 # A recipient that tracd cannot read is reported as an error, never as absent.
 # area: privatedb
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 advice='trac store repair'
 

@@ -3,11 +3,7 @@
 # tracd removes the data later.
 # area: privatedb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/privatedb/wal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/privatedb/wal.bash
 confirming never_received
 is_gone() { ! grep -rqai "$1" "$WORK/shop/bench"; }

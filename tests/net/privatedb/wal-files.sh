@@ -3,11 +3,7 @@
 # applied to another database.
 # area: privatedb
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/privatedb/wal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/privatedb/wal.bash
 confirming never_received
 

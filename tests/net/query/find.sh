@@ -5,18 +5,15 @@
 # joined later.
 # area: query
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 record() {
 	local name=$1
 	shift
 	trac "$name" record --quiet commune=31555 maker=HP "$@"
 }
-says() { grep -q "$3" <(trac "$1" "$2" --json); }
-silent() { ! says "$@"; }
+answer_has() { grep -q "$3" <(trac "$1" "$2" --json); }
+silent() { ! answer_has "$@"; }
 # the last reference in the JSON output
 reference() { sed -n 's/.*"reference": "\([^"]*\)".*/\1/p' | head -n 1; }
 
@@ -71,7 +68,7 @@ say "what is sent is in limbo at every node"
 sent=$(trac alpha record --json commune=31555 maker=HP --kind transfer_sent serial=5CD9999XYZ \
 	recipient=beta nature=possession date=2025-03-02T10:00:00Z | reference)
 for node in alpha beta authority; do
-	wait_for 20 "$node knows the limbo" says $node limbo "\"$sent\""
+	wait_for 20 "$node knows the limbo" answer_has $node limbo "\"$sent\""
 	wait_for 20 "$node counts it" field_is $node limbo 1
 done
 grep -q 5CD9999XYZ <(trac beta limbo) || fail "limbo in words: $(trac beta limbo)"
@@ -90,7 +87,7 @@ given=$(trac alpha record --json commune=31555 maker=HP --kind made_available se
 	mode=donation recipient_type=final_user public=low_income department=31 \
 	date=2025-03-05T10:00:00Z | reference)
 for node in alpha beta authority; do
-	wait_for 20 "$node raises the alarm" says $node alarms S3Z9NB0K11
+	wait_for 20 "$node raises the alarm" answer_has $node alarms S3Z9NB0K11
 done
 grep -q 'trac alarms' <(trac beta status) || fail "status says nothing: $(trac beta status)"
 grep -q "$given" <(trac beta alarms --detail) || fail "no reference: $(trac beta alarms --detail)"
@@ -108,7 +105,7 @@ sed '/that other workshops/,$d' "$WORK/out" | grep -q S3Z9NB0K11 ||
 say "also at one that joined later"
 make_node workshop gamma
 start gamma
-wait_for 20 "gamma raises the alarm" says gamma alarms S3Z9NB0K11
+wait_for 20 "gamma raises the alarm" answer_has gamma alarms S3Z9NB0K11
 wait_for 20 "gamma counts as many" field_is gamma alarms "$(field authority alarms)"
 
 say "a correction by reference heals it everywhere"

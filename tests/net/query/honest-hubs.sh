@@ -2,11 +2,7 @@
 # Honest hubs are not accused while they fetch an import, or when one was restored from a backup.
 # area: query
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/query/donor.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/query/donor.bash
 confirming not_arrived
 

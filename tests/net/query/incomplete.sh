@@ -4,12 +4,8 @@
 # usage: incomplete.sh HUBS
 # area: query
 # cost: light split
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
+. "$(dirname "$0")/../begin.bash"
 [ "${1:-}" != --list ] || { echo 0 1 2; exit; }
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 
 hubs=(lille nantes)

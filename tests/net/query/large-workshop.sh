@@ -3,10 +3,7 @@
 # saved sums of households, and the short lists of the pages. No check depends on timing.
 # area: query
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 data() { PYTHONPATH=tests/bench /usr/bin/python3 -Bc "import sys, workshop_data as d; $1"; }
 serial() { data "print(d.serial($1))"; }
 db=$WORK/alpha/bench/private.db

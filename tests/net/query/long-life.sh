@@ -3,10 +3,7 @@
 # identifier: the node stays responsive while it folds them in the background.
 # area: query
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived repeated
 
 EVENTS=4000

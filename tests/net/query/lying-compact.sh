@@ -2,11 +2,7 @@
 # A hub that omits or alters an entry of a compact answer is caught, and the honest hub is not.
 # area: query
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/query/donor.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/query/donor.bash
 confirming not_arrived
 need_built liar/tracd

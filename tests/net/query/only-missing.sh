@@ -3,11 +3,7 @@
 # DEVICES=5000 LINE='2000 40' runs the same at full size.
 # area: query
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/query/donor.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/query/donor.bash
 confirming not_arrived
 DEVICES=${DEVICES:-1000}

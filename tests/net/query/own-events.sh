@@ -3,10 +3,7 @@
 # may have received their checkpoint and not yet their entries.
 # area: query
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 start_hubs lille metz

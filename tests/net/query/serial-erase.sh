@@ -3,11 +3,7 @@
 # failed wipe, also if two workshops recorded the name.
 # area: query
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/query/coded.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/query/coded.bash
 confirming not_arrived disputed foreign_disk
 

@@ -2,13 +2,8 @@
 # A serial number that the text filter replaces with a code names one device at every node.
 # area: query
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
-# shellcheck source=tests/net/query/coded.bash
 . tests/net/query/coded.bash
 
 make_authority

@@ -2,11 +2,7 @@
 # A hub and another workshop find each of 500 random serial numbers of eight characters.
 # area: query
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/query/coded.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/query/coded.bash
 
 make_authority

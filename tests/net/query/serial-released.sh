@@ -2,11 +2,7 @@
 # An upgraded workshop links the private codes of 1.0.0, so that every node finds the devices.
 # area: query
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/query/coded.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/query/coded.bash
 
 open_stored private-serials 1.0.0

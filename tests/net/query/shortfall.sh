@@ -2,11 +2,7 @@
 # Hubs that are unreachable, busy, or asked for too much cause three different messages.
 # area: query
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/query/donor.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/query/donor.bash
 confirming not_arrived
 need_built liar/tracd

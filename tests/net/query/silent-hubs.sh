@@ -2,11 +2,7 @@
 # Once the line has failed silently, no command waits for the hubs until they are heard again.
 # area: query
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/query/donor.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/query/donor.bash
 
 make_network alpha beta

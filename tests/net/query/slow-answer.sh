@@ -2,11 +2,7 @@
 # A download that takes longer than any fixed timeout succeeds, and shows its progress.
 # area: query
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/query/donor.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/query/donor.bash
 confirming not_arrived
 

@@ -2,11 +2,7 @@
 # At a workshop that asks hubs, a mistyped name is called unknown, whether or not the hubs answer.
 # area: query
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/api_lib.sh
+. "$(dirname "$0")/../begin.bash"
 . tests/net/api_lib.sh
 
 # unknown STATUS TEXT ARGUMENT...

@@ -2,10 +2,7 @@
 # A search skips the volumes of the catalog that lack its text, and misses nothing in the others.
 # area: query
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 make_authority

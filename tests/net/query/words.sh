@@ -3,10 +3,7 @@
 # Notes on a device stay at the workshop.
 # area: query
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 export COLUMNS=100
 

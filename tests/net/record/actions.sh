@@ -3,10 +3,7 @@
 # and its example records the event when it is pasted. At a terminal, the command asks instead.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived already_here never_left other_maker repeated
 PATH=$BIN:$PATH
 

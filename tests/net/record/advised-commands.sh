@@ -2,11 +2,7 @@
 # Each command that trac show advises works as printed, or once its placeholder is replaced.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 # follow DEVICE WORDS [PLACEHOLDER VALUE]: runs the advised command that contains WORDS

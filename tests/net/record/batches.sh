@@ -2,8 +2,5 @@
 # A batch gives the same histories, warnings and private data as its records one by one.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/environment.bash
-. tests/environment.bash
-tests/world/batches.py "${BUILD:-build}/bin" "${SEED:-5}"
+. "$(dirname "$0")/../begin.bash"
+tests/world/batches.py "$BUILD/bin" "${SEED:-5}"

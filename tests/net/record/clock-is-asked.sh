@@ -3,11 +3,7 @@
 # wait for silent ones. A hub with a wrong clock neither attests nor cosigns.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/clocks.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/clocks.bash
 
 make_authority

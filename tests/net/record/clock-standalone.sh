@@ -3,11 +3,7 @@
 # no attention. After a longer jump, nothing is deleted or signed until the clock is confirmed.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/clocks.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/clocks.bash
 
 trac lac init standalone --name lac --commune 31555 >/dev/null

@@ -3,11 +3,7 @@
 # a date that the user gives. The trouble ends when the clock is corrected or confirmed.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/clocks.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/clocks.bash
 
 make_authority

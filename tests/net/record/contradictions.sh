@@ -3,11 +3,7 @@
 # and gets the commands with which to go on. Ordinary work gets no question.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 size() { field shop own_size; }

@@ -2,11 +2,7 @@
 # A correction applies to the current version of its target, and cannot make a result false.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 withdraw() { trac shop record corrected "target=$1" reason=did_not_occur "${@:2}"; }

@@ -4,10 +4,7 @@
 # ROUNDS: number of kills (20, which take about 15 s)
 # area: record
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 rounds=${ROUNDS:-20}

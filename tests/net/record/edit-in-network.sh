@@ -2,10 +2,7 @@
 # Corrections in a network: of a shipment, before admission, and around a redaction.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received not_arrived
 
 make_authority
@@ -21,8 +18,8 @@ trac alpha record transfer_sent serial=8CC7EDIT05 maker=HP recipient=beta nature
 	"date=$day" id=sent
 wait_for 30 "beta expects the shipment" json_matches '.limbo != []' trac beta limbo --json
 trac beta record transfer_received 8CC7EDIT05 "date=${day}T10:00:00+01:00"
-shows() { json_matches "$1" trac alpha show 8CC7EDIT05 --json; }
-wait_for 30 "alpha sees the reception" shows '.devices[0].holder == "beta"'
+history_matches() { json_matches "$1" trac alpha show 8CC7EDIT05 --json; }
+wait_for 30 "alpha sees the reception" history_matches '.devices[0].holder == "beta"'
 trac alpha edit sent agreement=FNE
 assert_json '.devices[0].holder == "beta" and all(.. | .notes? | arrays | .[]; . != "shipment")' \
 	trac alpha show 8CC7EDIT05 --json

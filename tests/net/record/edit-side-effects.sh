@@ -2,11 +2,7 @@
 # An undo or an edit changes only what it names, and a retry records nothing.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 first() { "$@" --json | jq -r '.events[0].reference'; }

@@ -2,11 +2,7 @@
 # An action implies its success only if the source has no place for a result.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 PC=5CG1000AA1

@@ -3,10 +3,7 @@
 # many megabytes, a full disk, and the loss of the process that starts others.
 # area: record
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived already_here repeated
 
 alive() { kill -0 "$(pid_of "$1")" 2>/dev/null; }

@@ -3,10 +3,7 @@
 # order among the events of the device stays, also on the same day and in one stream.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received
 
 make_authority

@@ -3,13 +3,8 @@
 # does not join a new arrival to the corrected device.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 
 START_HUB=start_public_hub network lac pont

@@ -3,10 +3,7 @@
 # completes the merge.
 # area: record
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 installed strace || { say "missing: strace" && exit 0; }
 # LeakSanitizer cannot run in a process that strace is tracing.
 ASAN_OPTIONS+=:detect_leaks=0

@@ -2,10 +2,7 @@
 # A stream that is interrupted prints where to resume, and each line is then recorded once.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 trac lac init standalone --name lac --commune 31555 >/dev/null
 start lac
 mkfifo "$WORK/pipe"

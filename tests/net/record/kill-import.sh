@@ -4,10 +4,7 @@
 # killed at any moment while it puts its index in order: KILLS times (5).
 # area: record
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 rows=${ROWS:-20000}

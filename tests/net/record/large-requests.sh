@@ -3,10 +3,7 @@
 # and many when tracd is stopped or killed leave what was answered, and each event once.
 # area: record
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha

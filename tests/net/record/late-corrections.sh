@@ -3,13 +3,8 @@
 # document that becomes false is named. tests/world/walk checks the same on random stories.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 network lac pont
 

@@ -2,10 +2,7 @@
 # A locked device is not called refurbished until it is unlocked.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 record() { exits 0 trac shop record "$1" serial=5CG0LOCK01 maker=HP date="2026-03-$2" "${@:3}"; }
 # is LOCKS VERDICT NODE: the lookup has that verdict, and I02c agrees

@@ -2,10 +2,7 @@
 # trac record signs only what was stated, and says what it has understood.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming already_gone repeated wrong_reason
 trac alpha init standalone --name alpha --commune 31555 >/dev/null
 start alpha

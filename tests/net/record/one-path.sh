@@ -2,11 +2,7 @@
 # Every entrance finds the same device, refuses the same contradictions, and loses no bad news.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 # enter ENTRANCE STATUS ACTION DEVICE [FIELD=VALUE...]: the status is that of a command
@@ -74,7 +70,7 @@ waiting 0
 
 say "a stream goes on after a refused line, and --confirm covers all lines"
 printf '{"action": "%s", "serial": "%s"}\n' wiped PF1000AA received PF2000BB wiped PF2000BB \
-	tested PF3000CC | jq -c 'if .action == "tested" then .failed = 0 end' >"$WORK/lines"
+	tested PF3000CC | jq -c 'if .action == "tested" then .failed = 0 else . end' >"$WORK/lines"
 exits 65 trac shop record - --dry-run <"$WORK/lines"
 waiting 0
 exits 65 trac shop record - --json <"$WORK/lines"

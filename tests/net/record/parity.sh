@@ -2,10 +2,7 @@
 # Stories with ordinary mistakes have the same, true outcome through every entrance.
 # area: record
 # cost: light short
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/environment.bash
-. tests/environment.bash
+. "$(dirname "$0")/../begin.bash"
 seeds=0:9
 [ "${1:-}" != --short ] || seeds=0:1
-tests/world/parity.py "${BUILD:-build}/bin" --seeds $seeds
+tests/world/parity.py "$BUILD/bin" --seeds $seeds

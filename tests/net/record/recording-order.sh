@@ -2,11 +2,7 @@
 # The state of a request and the agreement of an arrival do not depend on the order of recording.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 confirming already_gone never_left
 exec </dev/null

@@ -3,20 +3,17 @@
 # The API answers 503 if the node is at fault.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 confirming never_received
 
 build_obstacles
 dump() {
 	private_sql shop "SELECT * FROM texts; SELECT hex(event) FROM recipients;
-		SELECT * FROM facts WHERE name GLOB 'request*'; SELECT * FROM saved_answers"
+		SELECT * FROM requests; SELECT * FROM request_steps; SELECT * FROM open_requests;
+		SELECT * FROM request_corrections; SELECT * FROM unmatched_hand_overs;
+		SELECT * FROM household_communes; SELECT * FROM saved_answers"
 }
 is_unchanged() { [ "$(dump)" = "$before" ] || fail "$(diff <(echo "$before") <(dump))"; }
 # refused_by_disk COMMAND...: tracd cannot flush its journal, and stops

@@ -3,10 +3,7 @@
 # repeated events; also with a node in quarantine and with a full disk.
 # area: record
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived not_counted
 
 # lines FROM TO: prints events
@@ -15,8 +12,8 @@ lines() {
 		tr "'" '"'
 }
 one() { trac alpha record --kind stocked serial="$1" maker=HP place=shop "${@:2}"; }
-# says PATTERN: prints the match in the last error message
-says() { grep -oE -e "$1" "$WORK/err" || fail "no \"$1\" in: $(cat "$WORK/err")"; }
+# error_part PATTERN: prints the match in the last error message
+error_part() { grep -oE -e "$1" "$WORK/err" || fail "no \"$1\" in: $(cat "$WORK/err")"; }
 own_size_is() { field_is alpha own_size "$1" || fail "$(field alpha own_size) events, not $1"; }
 end_alpha() {
 	kill -KILL "$(pid_of alpha)"
@@ -41,7 +38,7 @@ status=0
 timeout 30 "$BIN/trac" --home "$WORK/alpha" record --kind stocked serial=ONE0 maker=HP \
 	place=shop 2>"$WORK/err" || status=$?
 [ "$status" = 69 ] || fail "exit $status, not 69"
-says 'is not running' >/dev/null
+error_part 'is not running' >/dev/null
 
 say "two equal events are two"
 start alpha
@@ -105,7 +102,7 @@ one ONE2 "${ids[0]}" | grep -q '^already recorded: alpha/' || fail "it is record
 say "a bad line ends a stream, which goes on from there"
 { lines 1 2; echo 'bad'; lines 4 4; } >"$WORK/lines"
 if trac alpha record - <"$WORK/lines" >/dev/null 2>"$WORK/err"; then fail "a bad line is taken"; fi
-[ "$(says '--from [^ ]*')" = '--from 3' ] || fail "not from line 3: $(cat "$WORK/err")"
+[ "$(error_part '--from [^ ]*')" = '--from 3' ] || fail "not from line 3: $(cat "$WORK/err")"
 lines 1 4 | trac alpha record --quiet - --from 3
 own_size_is $((recorded + 4))
 
@@ -126,7 +123,7 @@ vanish
 exec {in}>&-
 if wait "$asking"; then fail "recorded without a tracd"; fi
 come_back
-from=$(says '--from 2:[0-9a-f]{32}')
+from=$(error_part '--from 2:[0-9a-f]{32}')
 # shellcheck disable=SC2086
 for time in first second; do
 	announcements 5 7 | trac alpha record --quiet - $from || fail "$time"
@@ -166,7 +163,7 @@ then
 	if trac tight record --quiet - <"$WORK/lines" 2>"$WORK/err"; then
 		fail "60,000 events fit into 8 MB"
 	fi
-	from=$(says '--from [0-9]+[^ ]*')
+	from=$(error_part '--from [0-9]+[^ ]*')
 	mount -o remount,size=200m "$WORK/tight"
 	# shellcheck disable=SC2086
 	trac tight record --quiet - $from <"$WORK/lines" || fail "room again, and still refused"

@@ -2,10 +2,7 @@
 # A retry with the same id records nothing. Another event with that id is refused, not lost.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 export TZ=UTC
 late_clock || exit 0

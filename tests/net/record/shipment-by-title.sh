@@ -2,10 +2,7 @@
 # A shipment addressed to a member's title reaches that member's trac limbo.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming never_received unknown_recipient
 
 send() { trac alpha record transfer_sent serial="$1" maker=HP recipient="$2" nature=ownership; }

@@ -1,6 +1,5 @@
 # shellcheck shell=bash
 # A standalone workshop with its API, and short commands that record there in the last half year.
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 DONOR=21310555400017
 

@@ -2,11 +2,7 @@
 # A typed number is refused if it never arrived, or belongs to another device.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 WIPE=(medium.type=hdd technique=overwrite tool=nwipe verification=no_verification result=success)

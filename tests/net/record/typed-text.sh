@@ -2,11 +2,7 @@
 # Every entrance cleans a text in the same way, and a refusal names its field.
 # area: record
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
 # Each entrance receives the device SERIAL, with FIELD set to TEXT.

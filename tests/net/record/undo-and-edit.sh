@@ -2,11 +2,7 @@
 # trac undo, trac edit and PATCH correct a mistake, and say what follows from that.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/record/shop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 confirming already_gone unknown_request
 

@@ -4,10 +4,7 @@
 # names all fields.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming already_gone already_here leaves_again never_left repeated request_met still_away \
 	unknown_recipient wrong_reason
 

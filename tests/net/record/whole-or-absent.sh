@@ -3,11 +3,7 @@
 # killed, if tracd is killed, if the disk fails, and if the private database is locked.
 # area: record
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
 installed strace || { say "missing: strace"; exit 0; }
 

@@ -3,10 +3,7 @@
 # hub and a workshop. A hub reports when it has not reached the authority for a month.
 # area: replication
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 start_hubs lille metz

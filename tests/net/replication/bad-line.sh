@@ -5,10 +5,7 @@
 # itself.
 # area: replication
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 forked() { trac "$1" evidence --json | grep '/members' >/dev/null; }
 well() { ! forked "$1"; }

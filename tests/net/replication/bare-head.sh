@@ -5,10 +5,7 @@
 # heads, and nobody is accused.
 # area: replication
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 level() { field_is "$1" members_size "$(field authority members_size)"; }
 lists() { trac "$1" members --json | grep -- "$2" >/dev/null; }

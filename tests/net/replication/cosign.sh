@@ -4,10 +4,7 @@
 # expected replies.
 # area: replication
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 SEED_LOG=$(printf '01%.0s' {1..32})
 LOG=tracd.example/atelier/001

@@ -4,11 +4,7 @@
 # true entry. A revoked member cannot connect; a later entry that a hub relays for it is void.
 # area: replication
 # cost: light quick sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/replication/forgery.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/replication/forgery.bash
 
 has_logged() { grep -qF -- "$2" "$WORK/$1/tracd.log"; }

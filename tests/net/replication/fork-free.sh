@@ -4,17 +4,13 @@
 # for good continues in a new epoch.
 # area: replication
 # cost: light quick sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 record() {
 	trac "$1" record --quiet --kind stocked serial="$2" maker=HP place=shop \
 		date=2025-03-05T10:00:00Z commune=31555
 }
-shows() { trac "$1" show "$2" --json 2>/dev/null | grep '"stocked"' >/dev/null; }
 warned() { trac "$1" status | grep "$2" >/dev/null; }
 told() { grep "$2" "$WORK/$1/tracd.log" >/dev/null; }
 
@@ -50,8 +46,8 @@ start authority
 wait_for 30 "the log is back" field_is alpha own_size 4
 wait_for 20 "and goes on" field_is authority entries 4
 for i in 1 2 3 4; do
-	shows alpha "SERIAL000$i" || fail "SERIAL000$i is not found at alpha"
-	shows authority "SERIAL000$i" || fail "SERIAL000$i is not found at the authority"
+	shows alpha "SERIAL000$i" stocked || fail "SERIAL000$i is not found at alpha"
+	shows authority "SERIAL000$i" stocked || fail "SERIAL000$i is not found at the authority"
 done
 [ ! -e "$WORK/alpha/restored" ] || fail "it is still marked as restored"
 
@@ -65,12 +61,12 @@ record spare SERIAL0005
 record alpha SERIAL0006
 wait_for 20 "the first goes on" field_is authority entries 5
 field_is spare quarantine true || fail "the copy left quarantine beside the first"
-shows spare SERIAL0005 || fail "the copy does not find what it recorded"
+shows spare SERIAL0005 stocked || fail "the copy does not find what it recorded"
 stop alpha
 wait_for 60 "the second takes over where the first ended" field_is authority entries 6
 field_is spare quarantine false || fail "the copy is still in quarantine"
-shows spare SERIAL0006 || fail "the copy does not hold what the first signed"
-shows authority SERIAL0005 || fail "what the copy recorded is lost"
+shows spare SERIAL0006 stocked || fail "the copy does not hold what the first signed"
+shows authority SERIAL0005 stocked || fail "what the copy recorded is lost"
 
 say "the first comes back, older than what was signed under its name"
 start alpha
@@ -79,7 +75,7 @@ wait_for 20 "it is the second now" warned alpha 'paused: .* sees this node conne
 wait_for 20 "the other is told" warned spare 'connected twice: .* a second connection'
 stop spare
 wait_for 60 "it takes over again" field_is authority entries 7
-shows alpha SERIAL0005 || fail "the first does not hold what the copy signed"
+shows alpha SERIAL0005 stocked || fail "the first does not hold what the copy signed"
 alone() { ! warned alpha 'connected twice'; }
 wait_for 20 "the warning is taken back" alone
 say "a well log is not begun anew"
@@ -117,8 +113,8 @@ if warned authority 'starts a new log'; then fail "a new epoch is told as somebo
 field_is alpha epoch 2 || fail "epoch $(field alpha epoch)"
 field_is alpha published_size 1 || fail "the new log has $(field alpha published_size) entries"
 for i in 1 2 3 4 5 6 7 8; do
-	shows alpha "SERIAL000$i" || fail "SERIAL000$i is not found at alpha"
-	shows authority "SERIAL000$i" || fail "SERIAL000$i is not found at the authority"
+	shows alpha "SERIAL000$i" stocked || fail "SERIAL000$i is not found at alpha"
+	shows authority "SERIAL000$i" stocked || fail "SERIAL000$i is not found at the authority"
 done
 if trac authority member epoch "$WORK/epoch" >/dev/null 2>&1; then fail "the same request twice"; fi
 

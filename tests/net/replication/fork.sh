@@ -5,11 +5,7 @@
 # continue. Forged, truncated, re-ordered and outdated bundles are refused.
 # area: replication
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
 confirming not_arrived
 
@@ -56,7 +52,7 @@ alike() {
 	done
 }
 json_has() { trac "$1" show "$2" --json | tr -d ' \n' | grep "$3" >/dev/null; }
-refused() { # WHY FILE [OPTION...]: trac verify says no, with that reason
+verify_fails() { # WHY FILE [OPTION...]: trac verify says no, with that reason
 	local why=$1
 	shift
 	if "$BIN/trac" verify --authority "$VKEY" "$@" >/dev/null 2>"$WORK/refusal"; then
@@ -187,8 +183,8 @@ grep 'the log is FORKED' "$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 grep 'first 2 entries are the same' "$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
 key=$(trac lille log proof alpha/0 -o "$WORK/first" --json | sed -n 's/.*"vkey": "\([^"]*\)".*/\1/p')
 "$BIN/trac" verify --vkey "$key" "$WORK/evidence" >/dev/null || fail "not with the key of alpha: $key"
-refused 'you specified no key of that log' --vkey "$VKEY" "$WORK/evidence"
-refused 'key with --vkey' "$WORK/evidence"
+verify_fails 'you specified no key of that log' --vkey "$VKEY" "$WORK/evidence"
+verify_fails 'key with --vkey' "$WORK/evidence"
 # a log that changed its key: a signature by either key is valid, one by another key is not
 unhex() { while read -rn2 byte; do printf '%b' "\\x$byte"; done < <(printf %s "$1"); }
 hex() { od -An -v -tx1 | tr -d ' \n'; }
@@ -223,23 +219,24 @@ head_by new y >"$WORK/note2"
 "$BIN/trac" verify --vkey "$WORK/new.vkey" --vkey "$WORK/old.vkey" "$WORK/two-keys" >"$WORK/said"
 grep "both .* Key $(cat "$WORK/old.id") signed .* and key $(cat "$WORK/new.id") signed" \
 	"$WORK/said" >/dev/null || fail "$(cat "$WORK/said")"
-refused 'the second checkpoint in the evidence file: the key that you specified .* did not sign' \
+verify_fails \
+	'the second checkpoint in the evidence file: the key that you specified .* did not sign' \
 	--vkey "$WORK/old.vkey" "$WORK/two-keys"
 sed 's/^common 2 /common 1 /' "$WORK/evidence" >"$WORK/forged"
-refused 'does not prove that those entries' --bundle "$WORK/before.bundle" "$WORK/forged"
+verify_fails 'does not prove that those entries' --bundle "$WORK/before.bundle" "$WORK/forged"
 
 say "a bundle from there is in doubt, and hides nothing"
 trac lille show SERIAL0003 --proof "$WORK/fork.bundle" >/dev/null
-refused 'of a forked log' "$WORK/fork.bundle"
+verify_fails 'of a forked log' "$WORK/fork.bundle"
 trac lyon show SERIAL0003 --proof "$WORK/branch.bundle" >/dev/null
-refused 'of a forked log' "$WORK/branch.bundle"
+verify_fails 'of a forked log' "$WORK/branch.bundle"
 "$BIN/trac" verify --detail --authority "$VKEY" "$WORK/branch.bundle" >"$WORK/said" 2>/dev/null || true
 grep 'proved: the log of alpha has a second, conflicting version, with 3 entries' \
 	"$WORK/said" >/dev/null ||
 	fail "not proved against the other head: $(cat "$WORK/said")"
 "$BIN/trac" verify --authority "$VKEY" --known "$WORK/before.bundle" "$WORK/lyon.bundle" >/dev/null ||
 	fail "a good bundle is refused"
-refused 'the bundle is out of date' --known "$WORK/lyon.bundle" "$WORK/before.bundle"
+verify_fails 'the bundle is out of date' --known "$WORK/lyon.bundle" "$WORK/before.bundle"
 
 say "both histories are exported, and again"
 for again in 1 2; do
@@ -255,11 +252,11 @@ size=$(stat -c %s "$WORK/lyon.bundle")
 cp "$WORK/lyon.bundle" "$WORK/bad"
 at=$(grep -abo SERIAL0001 "$WORK/bad" | head -n 1 | cut -d : -f 1)
 printf 'X' | dd of="$WORK/bad" bs=1 seek="$at" conv=notrunc status=none
-refused 'is not in the log that its author signed' "$WORK/bad"
+verify_fails 'is not in the log that its author signed' "$WORK/bad"
 head -c $((size - 20)) "$WORK/lyon.bundle" >"$WORK/bad"
-refused 'damaged or truncated' "$WORK/bad"
+verify_fails 'damaged or truncated' "$WORK/bad"
 echo 'hello, world' >"$WORK/text"
-refused 'text: this is not a proof file' --bundle "$WORK/text" "$WORK/evidence"
+verify_fails 'text: this is not a proof file' --bundle "$WORK/text" "$WORK/evidence"
 say "a new epoch goes on, accuses nobody, and hides neither history"
 answered() { trac alpha recover --json | grep '"answers": [1-9]' >/dev/null; }
 stop alpha

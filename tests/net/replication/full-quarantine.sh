@@ -4,10 +4,7 @@
 # there is space again. The same for the disk with the fence of an authority.
 # area: replication
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 EVENTS=3000
@@ -17,7 +14,6 @@ record() {
 		date=2025-03-05T10:00:00Z commune=31555
 }
 warned() { grep "$1" <(trac tight status) >/dev/null; }
-shows() { grep '"stocked"' <(trac "$1" show "$2" --json 2>/dev/null) >/dev/null; }
 many() { # FIRST
 	{
 		echo "kind,date,serial,maker,place"
@@ -104,8 +100,8 @@ if is_told || warned 'othing is published\|high-water mark\|must start a new log
 	fail "still warned"
 fi
 for serial in SERIAL0001 SERIAL0002 SERIAL0003 SERIAL0004 SN00000001 SN00103000; do
-	shows tight "$serial" || fail "$serial is not found at the workshop"
-	shows authority "$serial" || fail "$serial is not found at the authority"
+	shows tight "$serial" stocked || fail "$serial is not found at the workshop"
+	shows authority "$serial" stocked || fail "$serial is not found at the authority"
 done
 stop tight
 keep
@@ -136,7 +132,7 @@ begun() { grep "continues as $NETWORK/tight/2" "$WORK/tight/tracd.log"; }
 wait_for 60 "it goes on" begun
 trac tight recover --consent --yes >/dev/null
 wait_for 60 "all is published" field_is tight published_size $((2 * EVENTS))
-wait_for 30 "the authority holds what was recorded meanwhile" shows authority SN00203000
+wait_for 30 "the authority holds what was recorded meanwhile" shows authority SN00203000 stocked
 if is_told || warned 'othing is published\|high-water mark\|must start a new log, but'; then
 	fail "still warned"
 fi

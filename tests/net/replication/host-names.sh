@@ -4,21 +4,10 @@
 # it.
 # area: replication
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-
-# DNS queries must not leave this machine: the test runs itself again in a network
-# namespace without a route, where it can also replace nsswitch.conf.
-if [ "${1:-}" != inside ]; then
-	if ! unshare --net --mount true 2>/dev/null; then
-		printf 'not possible: networks and mounts of its own need root\n'
-		exit 0
-	fi
-	exec unshare --net --mount "$0" inside
-fi
+. "$(dirname "$0")/../begin.bash"
+# DNS queries must not leave this machine, and the test replaces nsswitch.conf.
+enter_namespaces --net --mount
 ip link set lo up
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
 
 for module in mymachines mdns4_minimal resolve myhostname; do
 	find /lib/ /usr/lib/ -name "libnss_$module.so.2" | grep -q . ||

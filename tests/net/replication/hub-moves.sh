@@ -4,12 +4,9 @@
 # one.
 # area: replication
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
-knows_all() { field_is "$1" members_size "$(field authority members_size)"; }
+knows_members() { field_is "$1" members_size "$(field authority members_size)"; }
 linked_at() { trac alpha peers --detail | grep -q "^lille .*:$1  *connected"; }
 
 make_authority
@@ -31,7 +28,7 @@ wait_for 20 "alpha is linked" linked_at "$old"
 say "a typing error: a script is warned, and nobody is cut off"
 trac authority member move lille "127.0.0.1:$wrong" 2>"$WORK/err" </dev/null
 grep -q "Cannot connect to tcp://127.0.0.1:$wrong" "$WORK/err" || fail "no warning: $(cat "$WORK/err")"
-wait_for 20 "alpha has heard" knows_all alpha
+wait_for 20 "alpha has heard" knows_members alpha
 told() { grep -q 'has moved this node to tcp://127.0.0.1:' <(trac lille status --json); }
 wait_for 20 "lille is told that others look elsewhere" told
 stop alpha
@@ -42,7 +39,7 @@ trac alpha peers --detail | grep -q "^tcp://127.0.0.1:$wrong" || fail "the new a
 say "a move: announced, then done"
 trac authority member move lille "127.0.0.1:$new" --yes 2>"$WORK/err"
 [ ! -s "$WORK/err" ] || fail "--yes warns: $(cat "$WORK/err")"
-wait_for 20 "alpha has heard" knows_all alpha
+wait_for 20 "alpha has heard" knows_members alpha
 stop lille
 sed -i "s/127.0.0.1:$old/127.0.0.1:$new/" "$WORK/lille/tracd.conf"
 start lille

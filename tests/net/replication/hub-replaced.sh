@@ -4,10 +4,7 @@
 # a file. WORKSHOPS=30 tries it with more of them.
 # area: replication
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 shops=()
 for i in $(seq "${WORKSHOPS:-5}"); do shops+=("shop-$i"); done

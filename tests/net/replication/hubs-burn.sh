@@ -4,17 +4,14 @@
 # had recorded itself.
 # area: replication
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
-says() { # NODE VERB WORDS
+answer_has() { # NODE VERB WORDS
 	local all
 	all=$(trac "$1" "$2" 2>/dev/null | tr -s '\n ' '  ') || true
 	[[ $all == *"$3"* ]]
 }
-must_say() { says "$@" || fail "not \"$3\": $(trac "$1" "$2" 2>&1)"; }
+must_say() { answer_has "$@" || fail "not \"$3\": $(trac "$1" "$2" 2>&1)"; }
 holds() { # NODE MEMBER COUNT
 	trac "$1" members --json | tr -d '\n ' | grep -q "\"name\":\"$2\"[^}]*\"held\":$3[,}]"
 }
@@ -42,7 +39,7 @@ mapfile -t first < <(trac alpha peers --json |
 receive alpha 5CG7XK1
 receive "${first[0]}" 5CG7XK2
 wait_for 60 "alpha keeps what the hub recorded" holds alpha "${first[0]}" 1
-wait_for 20 "two hubs hold it" says alpha doctor "two hubs hold all events recorded here"
+wait_for 20 "two hubs hold it" answer_has alpha doctor "two hubs hold all events recorded here"
 
 say "two hubs burn down, and the third takes their place"
 stop authority
@@ -60,10 +57,10 @@ must_say alpha status "another node had a copy of everything recorded here (2 ev
 must_say alpha status "Nothing needs your attention." # to be without a link for some minutes is normal
 if late_clock; then
 	LATE_S=3600 LD_PRELOAD=$LATE must_say alpha status "No hub has been reached since 20"
-	LATE_S=3600 LD_PRELOAD=$LATE says alpha status "Nothing needs" && fail "it needs a hub"
+	LATE_S=3600 LD_PRELOAD=$LATE answer_has alpha status "Nothing needs" && fail "it needs a hub"
 fi
-says alpha doctor "hubs hold" && fail "$(trac alpha doctor)"
-says alpha doctor "on two hubs" && fail "$(trac alpha doctor)"
+answer_has alpha doctor "hubs hold" && fail "$(trac alpha doctor)"
+answer_has alpha doctor "on two hubs" && fail "$(trac alpha doctor)"
 
 say "one is made anew from its keys, and says what it waits for"
 stop alpha

@@ -3,10 +3,7 @@
 # shows an old state. The workshop shows the truth that the other hub tells, and names the liar.
 # area: replication
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 need_built liar/tracd
 LIAR=$(cd "$BUILD/liar" && pwd)
 

@@ -4,17 +4,13 @@
 # a month pass in seconds, the daemons get clocks that run fast or are set ahead.
 # area: replication
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 record() {
 	LATE_S=$3 LD_PRELOAD=$LATE trac "$1" record --quiet --kind stocked serial="$2" \
 		maker=HP place=shop commune=31555
 }
-shows() { trac "$1" show "$2" --json 2>/dev/null | grep '"stocked"' >/dev/null; }
 # start_late NAME SECONDS TIMES: starts a daemon with its clock that far ahead and
 # that much faster
 start_late() {
@@ -37,15 +33,15 @@ start_late alpha 0 200000
 # an event dated ahead is refused until then; years take longer here than any test may
 if record alpha SERIAL0002 $((2000 * day)) 2>/dev/null; then fail "the future is recorded"; fi
 wait_for 60 "ten days" record alpha SERIAL0002 $((10 * day))
-shows alpha SERIAL0001 || fail "what was published is not found"
-shows alpha SERIAL0002 || fail "what was recorded offline is not found"
+shows alpha SERIAL0001 stocked || fail "what was published is not found"
+shows alpha SERIAL0002 stocked || fail "what was recorded offline is not found"
 stop alpha
 
 say "the others between restarts"
 for d in 12 18 24 30; do
 	start_late alpha $((d * day)) 1
 	record alpha "SERIAL00$d" $((d * day))
-	shows alpha "SERIAL00$d" || fail "day $d is not found"
+	shows alpha "SERIAL00$d" stocked || fail "day $d is not found"
 	field_is alpha published_size 1 || fail "signed, though nobody was there"
 	field_is alpha quarantine false || fail "in quarantine for want of a network"
 	stop alpha
@@ -56,7 +52,7 @@ start_late authority $((30 * day)) 1
 start_late alpha $((30 * day)) 1
 wait_for 30 "all is published" field_is authority entries 6
 for s in 01 02 12 18 24 30; do
-	shows authority "SERIAL00$s" || fail "SERIAL00$s is not found at the authority"
+	shows authority "SERIAL00$s" stocked || fail "SERIAL00$s is not found at the authority"
 done
 if trac alpha status | grep '^!' | grep -v backup; then fail "the operator is warned of a month alone"; fi
 stop alpha

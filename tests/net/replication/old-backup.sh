@@ -5,17 +5,13 @@
 # operator says.
 # area: replication
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 record() {
 	trac "$1" record --quiet --kind stocked serial="$2" maker=HP place=shop \
 		date=2025-03-05T10:00:00Z commune=31555
 }
-shows() { trac "$1" show "$2" --json 2>/dev/null | grep '"stocked"' >/dev/null; }
 keep() { cp -a "$WORK/alpha/store" "$WORK/$1"; }
 put_back() {
 	rm -r "$WORK/alpha/store"
@@ -44,8 +40,8 @@ put_back old
 start alpha
 warned 'database is an old copy' || fail "the operator is not told"
 record alpha SERIAL0004
-shows alpha SERIAL0004 || fail "what is recorded in quarantine is not found"
-shows alpha SERIAL0001 || fail "the first is not found"
+shows alpha SERIAL0004 stocked || fail "what is recorded in quarantine is not found"
+shows alpha SERIAL0001 stocked || fail "the first is not found"
 grep -q SERIAL0004 <(trac alpha show alpha/1) || fail "it is not found under its reference"
 trac alpha recover --consent --yes >/dev/null
 record alpha SERIAL0005
@@ -54,7 +50,7 @@ stop alpha
 say "a restart forgets nothing"
 start alpha
 warned 'database is an old copy' || fail "the operator is not told again"
-shows alpha SERIAL0005 || fail "what was recorded in quarantine is lost"
+shows alpha SERIAL0005 stocked || fail "what was recorded in quarantine is lost"
 field_is alpha published_size 1 || fail "an old copy published"
 [ "$(field alpha waiting)" = 2 ] || fail "$(field alpha waiting) wait, not 2"
 
@@ -65,8 +61,8 @@ wait_for 20 "the authority holds it" field_is authority entries 5
 field_is alpha quarantine false || fail "still in quarantine"
 if warned 'othing is published\|high-water mark'; then fail "still warned"; fi
 for i in 1 2 3 4 5; do
-	shows alpha "SERIAL000$i" || fail "SERIAL000$i is not found at alpha"
-	shows authority "SERIAL000$i" || fail "SERIAL000$i is not found at the authority"
+	shows alpha "SERIAL000$i" stocked || fail "SERIAL000$i is not found at alpha"
+	shows authority "SERIAL000$i" stocked || fail "SERIAL000$i is not found at the authority"
 done
 record alpha SERIAL0006
 wait_for 20 "it goes on" field_is authority entries 6
@@ -98,7 +94,7 @@ if mount -t tmpfs -o size=16k,mode=700 none "$WORK/tight" 2>/dev/null; then
 	cat /dev/zero >"$WORK/tight/fill" 2>/dev/null || true
 	record alpha SERIAL0007
 	wait_for 20 "the operator is told" warned 'cannot write the high-water mark in'
-	shows alpha SERIAL0007 || fail "a full fence keeps from recording"
+	shows alpha SERIAL0007 stocked || fail "a full fence keeps from recording"
 	field_is alpha published_size 6 || fail "signed before the fence was written"
 	rm "$WORK/tight/fill"
 	wait_for 20 "it is published" field_is alpha published_size 7

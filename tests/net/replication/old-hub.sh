@@ -4,10 +4,7 @@
 # returned the later ones.
 # area: replication
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # vouched NAME SERIAL: whether that node shows that the hub vouches for alpha's whole log
 vouched() { trac "$1" show --detail "$2" | grep 'alpha: cosigned by 1 hub .* (eligible hubs: 1)$' >/dev/null; }

@@ -1,12 +1,9 @@
 #!/usr/bin/env bash
-# Nodes of 1.6.0 and of this version form a network, with either version at the centre: they
+# Nodes of 2.0.0 and of this version form a network, with either version at the centre: they
 # connect, admit members, exchange all logs, cosign, find each other's devices and revoke.
 # area: replication
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 need_released
 declare -A version=()   # the programs of each node
@@ -21,7 +18,6 @@ record() {
 		donor_type="$type" device_type=laptop date=2025-03-03T10:00:00+01:00 \
 		commune=59350 "${@:3}"
 }
-shows() { by "$1" trac "$1" show "$2" --json | grep '"kind": "received"' >/dev/null; }
 is_vouched() {
 	by "$1" trac "$1" show "$2" --json | tr -d " \n" |
 		grep "\"log\":\"[^\"]*/$3\",[^}]*\"hubs\":1," >/dev/null
@@ -45,9 +41,9 @@ exchange() {
 	local node donor=W31300000${#rims[@]}
 	record "$1" "5CG7X${1^^}"
 	for node in authority lille same "$1"; do
-		by "$node" wait_for 20 "$node shows the device of $1" shows "$node" "5CG7X${1^^}"
+		by "$node" wait_for 20 "$node shows the device of $1" shows "$node" "5CG7X${1^^}" received
 		by "$node" wait_for 20 "$node shows that the hub vouches" is_vouched "$node" "5CG7X${1^^}" "$1"
-		by "$node" wait_for 20 "$node shows the device of same" shows "$node" 5CG7XSAME
+		by "$node" wait_for 20 "$node shows the device of same" shows "$node" 5CG7XSAME received
 	done
 	say "a bundle and a donor's proof by $1 verify with the other version"
 	by "$1" trac "$1" show 5CG7XSAME --proof "$WORK/$1.bundle" >/dev/null
@@ -114,10 +110,10 @@ network() {
 }
 
 top=$WORK
-say "authority and hub of 1.6.0, a workshop of today"
+say "authority and hub of 2.0.0, a workshop of today"
 network "$RELEASED" "$TODAY"
 WORK=$top
-say "authority and hub of today, a workshop of 1.6.0"
+say "authority and hub of today, a workshop of 2.0.0"
 network "$TODAY" "$RELEASED"
 
 say "a home of a released version opens with today's programs, whole"
@@ -125,7 +121,7 @@ for node in "${rims[@]}"; do
 	version[$node]=$TODAY
 	start "$node"
 	field_is "$node" entries $((1 + 2 * ${#rims[@]})) || fail "the store of a released node has lost entries"
-	shows "$node" 5CG7XSAME || fail "the device of another is not shown"
+	shows "$node" 5CG7XSAME received || fail "the device of another is not shown"
 	stop "$node"
 done
 check_all

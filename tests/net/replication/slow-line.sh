@@ -3,10 +3,7 @@
 # satellite. If packets over 1,400 bytes are lost on the way, both sides are told.
 # area: replication
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 # join NAME PORT DELAY [PACKET_MAX]: starts a workshop that reaches the authority over

@@ -3,10 +3,7 @@
 # address that answers with an unexpected key gives no link.
 # area: replication
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 make_authority

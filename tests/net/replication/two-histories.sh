@@ -4,10 +4,7 @@
 # checkpoint becomes evidence.
 # area: replication
 # cost: light quick sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 record() {

@@ -4,20 +4,17 @@
 # old copy: nobody waits for the authority, which is off.
 # area: replication
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 may_be_apart || exit 0
 STICK=$WORK/stick
 mkdir "$STICK"
-says() { # WORDS
+doctor_prints() { # WORDS
 	local all
 	all=$(trac beta doctor 2>/dev/null) || true      # it asks for a backup
 	[[ $all == *"$1"* ]]
 }
-must_say() { says "$1" || fail "not \"$1\": $(trac beta doctor 2>&1)"; }
+must_say() { doctor_prints "$1" || fail "not \"$1\": $(trac beta doctor 2>&1)"; }
 vouched() { # NODE SERIAL: it has the lines of both hubs for the log of beta
 	[ "$(trac "$1" show "$2" --json | awk -v log_="\"$NETWORK/beta\"" -F '[:,]' '
 		/"log": / { on = index($0, log_) }
@@ -39,7 +36,7 @@ receive beta 5CG7XK1
 
 say "two hubs hold all"
 wait_for 20 "beta knows that two hubs have it" \
-	says "two hubs hold all events recorded here; the latest event was recorded on 20"
+	doctor_prints "two hubs hold all events recorded here; the latest event was recorded on 20"
 wait_for 30 "beta has the lines of both hubs" vouched beta 5CG7XK1
 first=$(until_when)
 stop beta
@@ -47,7 +44,7 @@ cp -a "$WORK/beta/store" "$WORK/copy"
 
 say "without a network it still knows that, and how much is here only"
 start beta unshare -rn
-wait_for 20 "the hubs' lines are there" says "two hubs held all events recorded here"
+wait_for 20 "the hubs' lines are there" doctor_prints "two hubs held all events recorded here"
 receive beta 5CG7XK2
 must_say "events that no other node has confirmed: 1. Two hubs last confirmed their copies on 20"
 must_say "These copies include all events recorded up to 20"

@@ -3,10 +3,7 @@
 # and the first page of the dashboard.
 # area: replication
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # is_behind NODE PEER NUMBER: true if that is how far the peer is behind; null means not known
 is_behind() { json_matches ".peers[] | select(.member == \"$2\") | .behind == $3" trac "$1" peers --json; }

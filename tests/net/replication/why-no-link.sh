@@ -3,13 +3,10 @@
 # by status, doctor, metrics and an alert alike, until it is back.
 # area: replication
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
-says() { trac "$1" status --json | grep -F -- "$2" >/dev/null; }
-silent() { ! says "$@"; }
+status_has() { trac "$1" status --json | grep -F -- "$2" >/dev/null; }
+silent() { ! status_has "$@"; }
 url() { printf 'http://127.0.0.1:%s' "$(field "$1" http_port)"; }
 code() { curl -s -o /dev/null -w '%{http_code}' "$(url "$1")/$2"; }
 code_is() { [ "$(code "$1" "$2")" = "$3" ]; }
@@ -31,7 +28,7 @@ admit alpha
 start alpha
 trac lone init workshop --authority "$VKEY" --name lone >/dev/null
 start lone
-wait_for 20 "alpha says why" says alpha '"why": "nothing listens at that address. Check the port'
+wait_for 20 "alpha says why" status_has alpha '"why": "nothing listens at that address. Check the port'
 trac alpha record --quiet --kind stocked serial=SERIAL0001 maker=HP place=shop date=2025-03-05 \
 	commune=31555
 wait_for 20 "what waits is counted" field_is alpha unpublished 1
@@ -41,12 +38,12 @@ say "a node that is not admitted, then is, then is revoked"
 trac beta init workshop --authority "$VKEY" --name beta --peer "$JOIN" --http 127.0.0.1:0 >/dev/null
 start beta
 wait_for 20 "beta knows what it waits for" \
-	says beta "waits for the authority to admit this node. Unless this node joined with an invitation"
+	status_has beta "waits for the authority to admit this node. Unless this node joined with an invitation"
 wait_for 20 "beta has HTTP" code_is beta ready 503
 curl -s "$(url beta)/ready" | grep -q 'send the authority the output' || fail "/ready does not say why"
 admit beta
 wait_for 60 "beta is admitted" field_is beta admitted true
-wait_for 20 "/ready says so" code_is beta ready 200
+wait_for 20 "/ready status_has so" code_is beta ready 200
 silent beta "waits for the authority" || fail "the alert stays"
 trac authority member revoke beta --reason misbehaved >/dev/null
 wait_for 20 "beta knows that it is revoked" field_is beta revoked true
@@ -61,7 +58,7 @@ start root
 wait_for 20 "it is ready" code_is root ready 200
 
 say "who knows nobody is told so, and the node itself is well"
-wait_for 20 "lone's operator is told" says lone "tracd.conf lists no other node"
+wait_for 20 "lone's operator is told" status_has lone "tracd.conf lists no other node"
 code_is alpha health 200 || fail "/health: $(curl -s "$(url alpha)/health")"
 code_is alpha ready 503 || fail "/ready: $(curl -s "$(url alpha)/ready")"
 start metz
@@ -73,7 +70,7 @@ if late_clock; then
 	say "the hub is off: nobody is woken, and after a week everybody is told"
 	gone="these hubs were not reached for a week or longer: metz"
 	everywhere() {
-		says alpha "$gone" && grep -q "^! $gone" <(trac alpha status) &&
+		status_has alpha "$gone" && grep -q "^! $gone" <(trac alpha status) &&
 			grep -q "^!!  links  *$gone" <(trac alpha doctor) &&
 			prints '^tracd_alerts 1$' curl -s "$(url alpha)/metrics"
 	}

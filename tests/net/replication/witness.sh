@@ -5,10 +5,7 @@
 # must vouch, and the metrics show what an operator needs.
 # area: replication
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 record() { # NAME SERIAL

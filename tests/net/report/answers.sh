@@ -2,11 +2,7 @@
 # The report shows what the forms ask for, and a hub marks a sum that few workshops have recorded.
 # area: report
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 network alpha beta
 report() { trac "$1" report --from 2026-01 --to 2026-06 "${@:2}"; }

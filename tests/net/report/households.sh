@@ -1,15 +1,10 @@
 #!/usr/bin/env bash
 # A workshop's report has the median wait and the communes of the selected period and agreement.
-# KEEP=DIR keeps the PDF there.
+# PICTURES=DIR keeps the PDF there.
 # area: report
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-kept=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/requests/lib.bash
+. "$(dirname "$0")/../begin.bash"
+kept=${PICTURES:-}
 . tests/net/requests/lib.bash
 trac alpha init standalone --name alpha --commune 31555 >/dev/null
 start alpha

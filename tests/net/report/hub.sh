@@ -1,14 +1,10 @@
 #!/usr/bin/env bash
 # A hub's report is confidential. Its public report hides what its publications hide.
-# KEEP=DIR keeps the page there.
+# PICTURES=DIR keeps the page there.
 # area: report
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-kept=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+kept=${PICTURES:-}
 
 make_authority
 make_node workshop alpha --commune 31555 --title 'Atelier <Alpha>'

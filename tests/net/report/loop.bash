@@ -1,9 +1,5 @@
 # shellcheck shell=bash
 # Replays a scenario of tests/loops in Chromium. Commands only create the nodes and move their clocks.
-pictures=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
 need_built loops/loop
 
 # browse NAME SCRIPT: runs a script of tests/web/loops at the app of that node
@@ -17,7 +13,7 @@ browse() {
 	PIDS+=("$web")
 	wait_for 10 "an address" test -s "$WORK/address"
 	ADDRESS=$(sed 's/.*"address": "//; s/".*//' "$WORK/address") MEMBER=$1 TMPDIR=$WORK/data \
-		KEEP=$pictures node "tests/web/loops/$2.mjs" || fail "$2 at $1"
+		node "tests/web/loops/$2.mjs" || fail "$2 at $1"
 	kill "$web"
 }
 

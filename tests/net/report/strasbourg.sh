@@ -2,9 +2,7 @@
 # The loop of Strasbourg gives its figures when it is recorded in the browser.
 # area: report
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/report/loop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/report/loop.bash
 
 replay tests/loops/e-strasbourg.loop

@@ -1,14 +1,10 @@
 #!/usr/bin/env bash
 # A workshop's report keeps agreements and tax bases apart, and its PDF is signed.
-# KEEP=DIR keeps the files there.
+# PICTURES=DIR keeps the files there.
 # area: report
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-kept=${KEEP:-}
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+kept=${PICTURES:-}
 
 make_authority
 start_hubs lille metz

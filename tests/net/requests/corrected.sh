@@ -3,10 +3,7 @@
 # saves only what its user has changed.
 # area: requests
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac lac init standalone --name lac --commune 31555 >/dev/null
 start lac

@@ -3,11 +3,7 @@
 # workshop's log.
 # area: requests
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/requests/lib.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/requests/lib.bash
 
 SAVE_EVERY=4096 # as in daemon/record/deliveries.c
@@ -41,7 +37,7 @@ say "the last entry before the saved position reopens the request"
 error=$(step beta 10 returned reason=delivery_error)
 wait_for 60 "the request is open" open_requests_are 1
 wait_for 60 "the position is saved" prints "^$SAVE_EVERY$" \
-	private_sql alpha "SELECT value FROM facts WHERE name LIKE 'deliveries-read %'"
+	private_sql alpha "SELECT entries FROM delivery_positions"
 
 say "after a restart, the first entry after it closes the request again"
 stop alpha

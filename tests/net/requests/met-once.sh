@@ -2,11 +2,7 @@
 # Each existing request counts once, whichever rows cite it, and the other rows must be confirmed.
 # area: requests
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/requests/lib.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/requests/lib.bash
 
 make_authority

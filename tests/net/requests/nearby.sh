@@ -2,11 +2,7 @@
 # Without a ready device, a request lists the nearest workshops that have one.
 # area: requests
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/requests/lib.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/requests/lib.bash
 
 make_authority

@@ -2,13 +2,8 @@
 # The requests of a recipient, met or open, follow a new name and an erasure.
 # area: requests
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/requests/lib.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/requests/lib.bash
-# shellcheck source=tests/net/backup/workshop.bash
 . tests/net/backup/workshop.bash
 
 start_workshop

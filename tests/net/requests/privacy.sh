@@ -2,15 +2,9 @@
 # The texts of a request stay at the workshop, and can be found, erased and restored.
 # area: requests
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/requests/lib.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/requests/lib.bash
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
 . tests/net/backup/workshop.bash
 
 make_authority

@@ -2,11 +2,7 @@
 # Lists of requests follow the rules of trac import, and a recorded request can be changed.
 # area: requests
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/requests/lib.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/requests/lib.bash
 
 make_authority

@@ -2,10 +2,7 @@
 # A program of the administrator gets each alert once, and its end.
 # area: runtime
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 cat >"$WORK/program" <<END
 #!/bin/sh

@@ -3,10 +3,7 @@
 # and the alert ends when it works.
 # area: runtime
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # tracd starts the programs in its own folder
 mkdir "$WORK/bin"

@@ -3,13 +3,10 @@
 # recovers without a restart, and the alert ends.
 # area: runtime
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
-says() { trac "$1" status --json | grep -F -- "$2" >/dev/null; }
-silent() { ! says "$@"; }
+status_has() { trac "$1" status --json | grep -F -- "$2" >/dev/null; }
+silent() { ! status_has "$@"; }
 answers() { trac "$1" status >/dev/null 2>&1; }
 health() { curl -s "http://127.0.0.1:$http/health"; }
 healthy() { [ "$(health)" = ok ]; }
@@ -32,7 +29,7 @@ trac alpha init authority --network "$NETWORK" --name alpha --listen "127.0.0.1:
 	--address "127.0.0.1:$port" --http "127.0.0.1:$http" >/dev/null
 take "$port"
 start alpha
-wait_for 20 "the operator is told" says alpha "cannot listen on tcp://127.0.0.1:$port"
+wait_for 20 "the operator is told" status_has alpha "cannot listen on tcp://127.0.0.1:$port"
 health | grep -q 'cannot listen' || fail "/health: $(health)"
 kill "$taker"
 wait_for 20 "it listens" eval "exec 3<>/dev/tcp/127.0.0.1/$port"
@@ -60,7 +57,7 @@ i=0
 while : >"$small/filler-$i" 2>/dev/null; do i=$((i + 1)); done
 "$BIN/tracd" --home "$small" 2>>"$WORK/small.log" &
 PIDS+=($!)
-wait_for 20 "/health says why" eval 'health | grep "cannot connect to this node: .*No space left"'
+wait_for 20 "/health status_has why" eval 'health | grep "cannot connect to this node: .*No space left"'
 rm "$small"/filler-*
 wait_for 30 "tracd answers" answers small
 wait_for 20 "/health is well" healthy

@@ -3,10 +3,7 @@
 # key nor a file of the node.
 # area: runtime
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 is_unsanitized "a sandbox" || exit 0
 
 # child_of PID NAME

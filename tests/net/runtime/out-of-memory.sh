@@ -4,12 +4,8 @@
 # usage: out-of-memory.sh [SEED [RUNS]]    RUNS is the number of failures for each command
 # area: runtime
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 is_unsanitized "another allocator" || exit 0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 build_preload "$WORK/fail_allocation.so" tests/net/runtime/fail_allocation.c

@@ -2,10 +2,7 @@
 # A requirement that the machine lacks is named at once, with what to do, and nothing is written.
 # area: runtime
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 files() { find "$WORK/lac" -type f -exec sha256sum {} + | sort; }
 trac lac init standalone --name lac --commune 31555 >/dev/null
@@ -37,16 +34,10 @@ for version in 1.0.0 0.9.90; do
 	[[ ! -e $WORK/new && ! -e $WORK/second ]] || fail "a refused command has written files"
 done
 
-for program in gzip tar; do
-	say "a machine without $program"
-	rm -rf "${WORK:?}/bin" && mkdir "$WORK/bin"
-	for other in gzip tar; do [ $other = $program ] || ln -s "$(type -P $other)" "$WORK/bin"; done
-	lacks() { refused 78 "sudo apt install $program" env PATH="$WORK/bin" "$BIN/trac" --home "$@"; }
-	lacks "$WORK/lac" backup "$WORK/without-$program"
-	lacks "$WORK/new-$program" restore --from "$WORK/backup" --keys "$WORK/lac/keys"
-	[ ! -e "$WORK/new-$program" ] || fail "a refused restore has written files"
-done
-exits 0 trac lac restore --check "$WORK/backup"
+say "a backup and its restore run no other program"
+exits 0 env PATH=/nonexistent "$BIN/trac" --home "$WORK/lac" backup "$WORK/alone"
+exits 0 env PATH=/nonexistent "$BIN/trac" --home "$WORK/restored" restore --from "$WORK/alone" \
+	--keys "$WORK/lac/keys"
 
 is_unsanitized "a sandbox" || exit 0
 before=$(files)

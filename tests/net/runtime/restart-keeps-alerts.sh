@@ -3,11 +3,7 @@
 # has the states that tests/net/lab/pairs.py does not reach, and a restored authority's whole story.
 # area: runtime
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/region.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/region.bash
 
 crash() {

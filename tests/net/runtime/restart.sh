@@ -3,10 +3,7 @@
 # are restored automatically, and events recorded in the meantime are sent.
 # area: runtime
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 record() {

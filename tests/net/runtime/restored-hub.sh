@@ -2,11 +2,7 @@
 # A restored hub says that it is uncertain, and a restart neither ends nor prolongs that state.
 # area: runtime
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/node/region.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/node/region.bash
 
 awaits_south() { alerts_match north 'any(test("awaits: south\\. .*recover --consent"))'; }

@@ -3,17 +3,14 @@
 # and an exit code, and changes nothing.
 # area: runtime
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 trac alpha init workshop --authority "$VKEY" --name alpha --peer "$JOIN" >/dev/null
 home=$WORK/alpha
 
-# refused EXIT WORDS [OPTION...]: tracd must exit with that code and name each word
-refused() {
+# tracd_fails EXIT WORDS [OPTION...]: tracd must exit with that code and name each word
+tracd_fails() {
 	local code=$1 words=$2 got=0 word
 	shift 2
 	timeout 20 "$BIN/tracd" --home "$home" "$@" >"$WORK/out" 2>"$WORK/err" || got=$?
@@ -32,22 +29,22 @@ back() { cp "$WORK/good.conf" "$home/tracd.conf"; }
 [ ! -e "$home/store/data.mdb" ] || fail "-n made a store"
 
 say "settings"
-with 'colour = "blue"';        refused 78 'colour tracd.conf' -n; back
-with 'net_memory_mib = 0';     refused 78 'net_memory_mib' -n; back
-with 'net_memory_mib = "x"';   refused 78 'net_memory_mib' -n; back
-with 'listen = "here"';        refused 78 'listen' -n; back
-with 'http = "0.0.0.0:80"';    refused 78 'http' -n; back
-with 'peers = {"nonsense"}';   refused 78 'peers' -n; back
-with 'role = "king"';          refused 78 'role' -n; back
+with 'colour = "blue"';        tracd_fails 78 'colour tracd.conf' -n; back
+with 'net_memory_mib = 0';     tracd_fails 78 'net_memory_mib' -n; back
+with 'net_memory_mib = "x"';   tracd_fails 78 'net_memory_mib' -n; back
+with 'listen = "here"';        tracd_fails 78 'listen' -n; back
+with 'http = "0.0.0.0:80"';    tracd_fails 78 'http' -n; back
+with 'peers = {"nonsense"}';   tracd_fails 78 'peers' -n; back
+with 'role = "king"';          tracd_fails 78 'role' -n; back
 
 say "keys"
-chmod 644 "$home/keys/sign.key"; refused 78 'sign.key 0600' -n; chmod 600 "$home/keys/sign.key"
-mv "$home/keys/link.key" "$WORK/k"; refused 78 'link.key' -n; mv "$WORK/k" "$home/keys/link.key"
+chmod 644 "$home/keys/sign.key"; tracd_fails 78 'sign.key 0600' -n; chmod 600 "$home/keys/sign.key"
+mv "$home/keys/link.key" "$WORK/k"; tracd_fails 78 'link.key' -n; mv "$WORK/k" "$home/keys/link.key"
 echo zz >"$WORK/short"; chmod 600 "$WORK/short"
 mv "$home/keys/sign.key" "$WORK/k"; mv "$WORK/short" "$home/keys/sign.key"
-refused 78 'sign.key'
+tracd_fails 78 'sign.key'
 mv "$WORK/k" "$home/keys/sign.key"
-mv "$home/authority.vkey" "$WORK/v"; refused 78 'authority.vkey' -n; mv "$WORK/v" "$home/authority.vkey"
+mv "$home/authority.vkey" "$WORK/v"; tracd_fails 78 'authority.vkey' -n; mv "$WORK/v" "$home/authority.vkey"
 
 say "trac reads the settings as tracd does"
 # alike GOOD-OR-BAD LINE: trac and tracd must both accept or both refuse the line
@@ -81,7 +78,7 @@ cp "$home/tracd.conf" "$WORK/good.conf"
 "$BIN/tracd" --home "$home" -n >/dev/null || fail "a byte-order mark is refused"
 trac alpha member request >/dev/null || fail "trac refuses a byte-order mark"
 iconv -t UTF-16 "$WORK/good.conf" >"$home/tracd.conf"
-refused 78 'tracd.conf UTF-16' -n
+tracd_fails 78 'tracd.conf UTF-16' -n
 back
 
 say "a path on which no socket can be made"
@@ -116,7 +113,7 @@ stop alpha
 
 say "a second tracd on the same home"
 start alpha
-refused 71 'in use stop'
+tracd_fails 71 'in use stop'
 field_is alpha member alpha || fail "the first tracd does not answer any more"
 stop alpha
 
@@ -150,7 +147,7 @@ trac alpha store check >"$WORK/out" 2>"$WORK/err" || got=$?
 grep -q 'outside of the file' "$WORK/err" || fail "two thirds of a store: $(cat "$WORK/err")"
 for size in 8192 20000; do
 	head -c "$size" "$WORK/whole" >"$home/store/data.mdb"
-	refused 74 'truncated'
+	tracd_fails 74 'truncated'
 	got=0
 	trac alpha store check >"$WORK/out" 2>"$WORK/err" || got=$?
 	[ "$got" = 2 ] || fail "store check of a cut file: exit $got: $(cat "$WORK/err")"

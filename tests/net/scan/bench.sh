@@ -3,10 +3,7 @@
 # pipe, and one event for a whole lot with exceptions.
 # area: scan
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming unknown_recipient
 
 make_authority

@@ -3,10 +3,7 @@
 # too; and nothing that was noted is lost.
 # area: scan
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 export XDG_STATE_HOME=$WORK/state
 

@@ -3,11 +3,7 @@
 # stops cleanly while such an answer is pending. The sanitizers find what is leaked or freed early.
 # area: server
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/server/brakes.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/server/brakes.bash
 
 # abandon NODE KIND ARGUMENT...: starts the node, and runs abandoned.py, which also stops it

@@ -3,10 +3,7 @@
 # healthy node. Each metric that they read is one that a hub serves.
 # area: server
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 if ! type promtool >/dev/null 2>&1; then
 	say "missing: promtool, which tests the alert rules"
 	exit 0

@@ -2,12 +2,8 @@
 # http_public may leave loopback. It then serves the public pages under any name, and nothing else.
 # area: server
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-if [ "${1:-}" != inside ] && unshare -rn true 2>/dev/null; then exec unshare -rn "$0" inside; fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-[ "${1:-}" = inside ] || may_be_apart || exit 0
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --map-root-user --net
 
 # These addresses exist only in the network namespace of this test.
 SERVER=198.51.100.1 VISITOR=203.0.113.7 PROXY=10.88.0.2

@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Shared by the tests that use control.py. Source it after lib.sh.
 
-# shellcheck source=tests/lib/member.bash
 . tests/lib/member.bash
 
 build_preload "$WORK/brakes.so" tests/net/server/brakes.c tests/lib/gate.c

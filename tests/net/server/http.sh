@@ -2,10 +2,7 @@
 # HTTP on loopback: health and OpenMetrics, limits, and the restart of its process.
 # area: server
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha --http 127.0.0.1:0

@@ -2,10 +2,7 @@
 # doc/reference.md lists exactly the metrics that /metrics serves, each with its type.
 # area: server
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 start_hubs lille

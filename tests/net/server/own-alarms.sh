@@ -2,10 +2,7 @@
 # An alarm reaches alert_program and /metrics at each workshop that handled the device.
 # area: server
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming already_gone device_as_disk
 
 cat >"$WORK/program" <<END

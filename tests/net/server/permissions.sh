@@ -4,11 +4,7 @@
 # the directory above its programs.
 # area: server
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/server/brakes.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/server/brakes.bash
 
 step() { as_member tests/net/server/permissions.py "$@"; }

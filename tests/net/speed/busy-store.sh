@@ -3,10 +3,7 @@
 # the thread that computes the indicators kept its snapshot after it has finished.
 # area: speed
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 size() { stat -c %s "$WORK/alpha/store/data.mdb"; }
 # Without reuse, every commit adds more than two pages. Old free pages last only for a few rounds.

@@ -3,12 +3,8 @@
 # workshop that has a peer.
 # area: speed
 # cost: light quick sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 need_built liar/tracd
-# shellcheck source=tests/net/privatedb/crashes.bash
 . tests/net/privatedb/crashes.bash
 
 prepare_crashes alpha

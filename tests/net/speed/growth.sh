@@ -3,13 +3,9 @@
 # counts their instructions before and after the workshop has grown, so load has no effect.
 # area: speed
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 is_unsanitized Valgrind || exit 0
 need_built callgrind/tracd
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 export TZ=UTC
 YEAR=$(($(date +%Y) + 1))

@@ -2,10 +2,7 @@
 # An import that is recorded in parts, because somebody is looking devices up, has the same result.
 # area: speed
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # events FIRST LAST [FIELDS]
 events() {

@@ -11,12 +11,8 @@
 # usage: instructions.sh [--record]    --record writes the counts to tests/bench/budgets.tsv
 # area: speed
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 is_unsanitized Valgrind || exit 0
-# shellcheck source=tests/bench/members.sh
 . tests/bench/members.sh
 need_built bench/{client,many} callgrind/tracd
 

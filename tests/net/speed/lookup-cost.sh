@@ -3,10 +3,7 @@
 # member log. A lookup opens the private database once in trac, and does not query it in tracd.
 # area: speed
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 need_built bench/many
 installed strace || { say "missing: strace"; exit 0; }
 MEMBERS=397 BYTES_MAX=12000
@@ -70,7 +67,10 @@ is_short alpha
 say "the copy is not a personal file, and no backup has it"
 check_places alpha
 exits 0 trac alpha backup "$WORK/saved"
-if tar -tzf "$WORK/saved/home.tar.gz" | grep members.cache; then fail "it was saved"; fi
+exits 0 trac restored restore --from "$WORK/saved" --keys "$WORK/alpha/keys"
+[[ -e $WORK/alpha/bench/members.cache && ! -e $WORK/restored/bench/members.cache ]] ||
+	fail "it was saved"
+rm -r "$WORK/restored"
 
 say "a text that gets a code is found at once"
 exits 1 trac alpha show MAMADOU-4471

@@ -2,13 +2,9 @@
 # A hub with the logs of 397 workshops: large tables, and the cost of lookups and indicators.
 # area: speed
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 is_unsanitized Valgrind || exit 0
 need_built bench/{client,many,year} callgrind/tracd
-# shellcheck source=tests/bench/members.sh
 . tests/bench/members.sh
 client=$BUILD/bench/client counted_bin=$(realpath "$BUILD/callgrind")
 counted=(on_readable on_turn)

@@ -3,10 +3,7 @@
 # with the answers of hubs. gate.c stops the worker thread before each job.
 # area: speed
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 DONOR=21310395500018 DEVICES=1000
 export GATE=$WORK/alpha/gate

@@ -4,13 +4,9 @@
 # usage: every-release.sh [--list | VERSION]
 # area: upgrade
 # cost: light quick sanitized split
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
+. "$(dirname "$0")/../begin.bash"
 [ "${1:-}" != --list ] || exec awk '!/^#/ { print $1 }' tests/stored/releases.tsv
 [ $# -gt 0 ] || { "$0" --list | xargs -n 1 "$0"; exit; }
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
 . tests/net/backup/workshop.bash
 
 VERSION=$1

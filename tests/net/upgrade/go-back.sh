@@ -1,12 +1,9 @@
 #!/usr/bin/env bash
-# After an upgrade, a workshop goes back to 1.6.0 as doc/UPGRADING.md says, with the backup that it
+# After an upgrade, a workshop goes back to 2.0.0 as doc/UPGRADING.md says, with the backup that it
 # made before. The network returns the events that it has recorded since.
 # area: upgrade
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 need_released
 echo 'a long passphrase' >"$WORK/pass"

@@ -3,12 +3,9 @@
 # usage: imports.sh [--list | VERSION]
 # area: upgrade
 # cost: light sanitized split
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
+. "$(dirname "$0")/../begin.bash"
 [ "${1:-}" != --list ] || exec basename -s .tar.xz tests/stored/imports/*.tar.xz
 [ $# -gt 0 ] || { "$0" --list | xargs -n 1 "$0"; exit; }
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
 
 export TZ=Europe/Paris
 VERSION=$1

@@ -2,10 +2,7 @@
 # A fork in the log of a member that 1.4.0 has revoked stays open until the authority settles it.
 # area: upgrade
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 counts() {
 	json_matches ".figures[0] | .numerator == $1 and .status == \"$2\"" trac hub indicators I01 --json

@@ -2,11 +2,7 @@
 # The sealed keys of each released version restore what they hold.
 # area: upgrade
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/backup/workshop.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/backup/workshop.bash
 
 say "0.2.0 sealed the keys of beneficiaries, but no settings"

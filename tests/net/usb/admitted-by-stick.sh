@@ -3,31 +3,14 @@
 # its admission comes back. What strangers leave there waits for a person, within limits.
 # area: usb
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 may_be_apart || exit 0
 STICK=$WORK/stick
 mkdir "$STICK"
-# says WORDS COMMAND...: the command must succeed and print the words
-says() {
-	local word=$1
-	shift
-	"$@" >"$WORK/out" 2>"$WORK/err" || fail "refused: $*: $(cat "$WORK/err")"
-	grep -qF -- "$word" "$WORK/out" || fail "$* says: $(cat "$WORK/out")"
-}
-refused() {
-	local word=$1
-	shift
-	if "$@" >"$WORK/out" 2>"$WORK/err"; then fail "not refused: $*"; fi
-	grep -qF -- "$word" "$WORK/err" || fail "$* says: $(cat "$WORK/err")"
-}
 sync_of() { trac "$1" sync "${3:-$STICK}" --json | sed -n "s/.*\"$2\": \([a-z0-9]*\).*/\1/p"; }
 listed() { grep -q "\"name\": *\"$2\"" <(trac "$1" members --json | sed '/"requests"/,$d'); }
 alerts() { grep -q -- "$2" <(trac "$1" status --json); }
-shows() { trac "$1" show "$2" --json 2>/dev/null | grep '"received"' >/dev/null; }
 # apart NAME COMMUNE: makes and starts a workshop without a network, which knows the authority's key
 apart() {
 	trac "$1" init workshop --authority "$VKEY" --name "$1" --title "Atelier $1" --commune "$2" \
@@ -69,12 +52,12 @@ say "it goes on as a member: what others recorded comes to it"
 make_node workshop beta --commune 57463
 start beta
 receive beta 5CG7XK2
-wait_for 20 "metz has what beta recorded" shows metz 5CG7XK2
+wait_for 20 "metz has what beta recorded" shows metz 5CG7XK2 received
 for _ in 1 2; do
 	[ "$(sync_of metz given)" -gt 0 ] || fail "metz leaves nothing for the new member"
 	[ "$(sync_of alpha taken)" -gt 0 ] || fail "nothing came"
 done
-shows alpha 5CG7XK2 || fail "alpha does not show what came"
+shows alpha 5CG7XK2 received || fail "alpha does not show what came"
 
 say "whom the hub may not admit is sent on to the authority, which asks its operator"
 says 'requests admission with the key' trac paris sync "$STICK"
@@ -85,7 +68,7 @@ stop authority
 start authority
 alerts authority 'requested admission by USB drive: 1' || fail "it is forgotten after a restart"
 trac authority member admit --withdraw paris >/dev/null
-refused 'no request with that name' trac authority member admit paris
+refused 1 'no request with that name' trac authority member admit paris
 says 'trac member admit paris' trac authority sync "$STICK"
 says 'admitted: paris' trac authority member admit paris
 if alerts authority 'by USB drive'; then fail "the alert stays"; fi

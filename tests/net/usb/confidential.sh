@@ -2,10 +2,7 @@
 # Neither the finder of a USB drive nor a member that was revoked before it was written can read it.
 # area: usb
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 make_authority
 make_node workshop alpha

@@ -4,11 +4,7 @@
 # the true entry from an honest node. An entry that a member signed after its revocation is void.
 # area: usb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/replication/forgery.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/replication/forgery.bash
 confirming not_arrived
 

@@ -3,10 +3,7 @@
 # vouched for and shown at the hubs, and its bench shows the lives of devices that were sent to it.
 # area: usb
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 may_be_apart || exit 0
 late_clock || exit 0
@@ -38,7 +35,7 @@ record() { # NAME KIND SERIAL FIELD...
 	shift 3
 	now "$name" record --quiet --kind "$kind" serial="$serial" maker=HP commune=59350 "$@"
 }
-shows() { now "$1" show "$2" 2>/dev/null | grep -q -- "$3"; }
+history_has() { now "$1" show "$2" 2>/dev/null | grep -q -- "$3"; }
 
 LATE_S=0
 make_authority
@@ -71,8 +68,8 @@ for n in 1 2 3 4; do
 	now alpha sync --quiet "$STICK"
 	round    # the hub answers, and it signs
 	round    # the hub has it, and vouches for it
-	shows lille "5CG7XWEEK$n" "Atelier du hangar" || fail "week $n is not known at the hub"
-	wait_for 30 "metz has week $n, too" shows metz "5CG7XWEEK$n" "Atelier du hangar"
+	history_has lille "5CG7XWEEK$n" "Atelier du hangar" || fail "week $n is not known at the hub"
+	wait_for 30 "metz has week $n, too" history_has metz "5CG7XWEEK$n" "Atelier du hangar"
 	[ "$(field alpha published_size)" = "$(field alpha own_size)" ] || fail "week $n is not signed"
 done
 hears_of_both() {
@@ -82,10 +79,10 @@ hears_of_both() {
 wait_for 30 "doctor says that two hubs held all" hears_of_both
 
 say "its bench shows the life of what was sent to it, and the hubs show that it arrived"
-shows alpha 5CG7XSENT1 'beta' || fail "alpha does not show who sends it the device"
+history_has alpha 5CG7XSENT1 'beta' || fail "alpha does not show who sends it the device"
 record alpha transfer_received 5CG7XSENT1 shipment="$sent"
 now alpha sync --quiet "$STICK"
 round
 round
-wait_for 30 "beta knows that it arrived" shows beta 5CG7XSENT1 'Atelier du hangar'
+wait_for 30 "beta knows that it arrived" history_has beta 5CG7XSENT1 'Atelier du hangar'
 check_all

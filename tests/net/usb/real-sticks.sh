@@ -3,24 +3,14 @@
 # they are written.
 # area: usb
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# mounts stay in a namespace of this test
-if [ -z "${OWN_MOUNTS:-}" ] && [ "$(id -u)" = 0 ]; then
-	unshare -m true 2>/dev/null ||
-		{ echo "not possible: this machine gives no mount namespaces"; exit 0; }
-	OWN_MOUNTS=1 exec unshare -m bash tests/net/usb/real-sticks.sh
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --mount
 confirming not_arrived
 PATH=$PATH:/usr/sbin:/sbin
 [ -w /dev/fuse ] || { say "not possible: there is no /dev/fuse, or it may not be used"; exit 0; }
 kinds=()
 if installed mkfs.vfat fusefat fusermount; then kinds+=(vfat); else say "missing: dosfstools, fusefat or fuse3"; fi
-if [ "$(id -u)" -ne 0 ]; then
-	say "not possible: only root can mount exFAT"
-elif installed mkfs.exfat mount.exfat-fuse losetup; then
+if installed mkfs.exfat mount.exfat-fuse losetup; then
 	kinds+=(exfat)
 else
 	say "missing: exfatprogs or exfat-fuse"
@@ -58,7 +48,6 @@ pull_out() { kill -KILL "$FUSE"; wait "$FUSE" 2>/dev/null || true; fusermount -u
 writes() { [ -s "$STICK/tracd/tracd.new" ] || ! kill -0 "$SYNC" 2>/dev/null; }
 
 sync_of() { trac "$1" sync "$STICK" --json | sed -n "s/.*\"$2\": \([a-z0-9]*\).*/\1/p"; }
-shows() { trac "$1" show "$2" --json 2>/dev/null | grep '"received"' >/dev/null; }
 beta_lacks() { echo $(($(field lille entries) - $(field beta entries))); }
 
 has_all() { [ "$(field "$1" entries)" = "$(field alpha entries)" ]; }
@@ -102,12 +91,12 @@ for kind in "${kinds[@]}"; do
 	for _ in 1 2; do
 		serial=$((serial + 1))
 		receive alpha "5CG7XK$serial"
-		wait_for 20 "lille has it" shows lille "5CG7XK$serial"
+		wait_for 20 "lille has it" shows lille "5CG7XK$serial" received
 		[ "$(sync_of lille given)" -gt 0 ] || fail "lille leaves nothing"
 		unplug
 		plug "$kind"
 		[ "$(sync_of beta taken)" -gt 0 ] || fail "nothing came"
-		shows beta "5CG7XK$serial" || fail "beta does not show it"
+		shows beta "5CG7XK$serial" received || fail "beta does not show it"
 	done
 
 	say "$kind: a proof is written there, and not over another"

@@ -3,10 +3,7 @@
 # first event on. No old copy of a node, no old stick and no other stick makes it sign.
 # area: usb
 # cost: waiting sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 may_be_apart || exit 0
 # sync_of NAME KEY [STICK]: what trac sync says there
@@ -18,7 +15,6 @@ waits() { # NAME COUNT [STICK]
 	count=$(sync_of "$1" waiting "${3:-$STICK}")
 	[ "$count" = "$2" ] || fail "$count events wait at $1, not $2"
 }
-shows() { trac "$1" show "$2" --json 2>/dev/null | grep '"received"' >/dev/null; }
 # vouching NAME SERIAL: how many hubs vouch for the log of beta, as that node shows it
 vouching() {
 	trac "$1" show "$2" --json | awk -v log_="\"$NETWORK/beta\"" -F '[:,]' '
@@ -74,9 +70,9 @@ waits beta 1
 waits lille 0
 cp -r "$STICK" "$WORK/old"
 waits beta 0
-if shows lille 5CG7XK2; then fail "lille has it already"; fi
+if shows lille 5CG7XK2 received; then fail "lille has it already"; fi
 [ "$(sync_of lille taken)" = 1 ] || fail "it does not come to lille"
-shows lille 5CG7XK2 || fail "lille does not show it"
+shows lille 5CG7XK2 received || fail "lille does not show it"
 
 say "the hub vouches for it, and its line comes back by the same stick"
 receive beta 5CG7XK3
@@ -95,7 +91,7 @@ trac gamma sync --sign --yes "$STICK" >/dev/null
 waits lille 0
 waits gamma 0
 sync_of lille taken >/dev/null
-shows lille 5CG7XG1 || fail "lille does not have the first event of gamma"
+shows lille 5CG7XG1 received || fail "lille does not have the first event of gamma"
 
 say "a copy from before its first signature signs nothing by that stick, also if it is confirmed"
 put_back gamma
@@ -147,7 +143,7 @@ quarantine_is beta true || fail "the copy does not see that the other one has si
 stop beta
 start beta
 wait_for 20 "what is missing has come back" quarantine_is beta false
-for serial in 1 2 3 4 5 6; do wait_for 20 "lille has all" shows lille "5CG7XK$serial"; done
+for serial in 1 2 3 4 5 6; do wait_for 20 "lille has all" shows lille "5CG7XK$serial" received; done
 
 # sync_full NAME: trac sync there while the stick has no room for a new file
 sync_full() {
@@ -178,7 +174,7 @@ waits beta 1
 waits lille 0
 waits beta 1
 sync_of lille taken "$WORK/other" >/dev/null
-shows lille 5CG7XK7 || fail "lille does not have what the other stick brought"
+shows lille 5CG7XK7 received || fail "lille does not have what the other stick brought"
 no_forks lille
 
 say "two copies that were both confirmed, each for its stick, are found by the hub that meets both"

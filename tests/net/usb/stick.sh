@@ -3,10 +3,7 @@
 # other. A stick that is cut off, foreign, full or read twice does no harm.
 # area: usb
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived
 
 may_be_apart || exit 0
@@ -14,7 +11,6 @@ may_be_apart || exit 0
 STICK=$WORK/stick
 mkdir "$STICK"
 sync_of() { trac "$1" sync "${3:-$STICK}" --json | sed -n "s/.*\"$2\": \([a-z0-9]*\).*/\1/p"; }
-shows() { trac "$1" show "$2" --json 2>/dev/null | grep '"received"' >/dev/null; }
 
 make_authority
 next_port
@@ -25,19 +21,19 @@ for name in alpha beta; do
 	start "$name"
 done
 receive beta 5CG7XK1
-wait_for 20 "lille has what beta recorded" shows lille 5CG7XK1
+wait_for 20 "lille has what beta recorded" shows lille 5CG7XK1 received
 stop beta
 
 say "a workshop without a network gets what others recorded"
 start beta unshare -rn
 receive alpha 5CG7XK2
-wait_for 20 "lille has what alpha recorded" shows lille 5CG7XK2
+wait_for 20 "lille has what alpha recorded" shows lille 5CG7XK2 received
 trac beta sync "$STICK" >"$WORK/out"
 grep -q 'No other node has used this USB drive yet' "$WORK/out" || fail "$(cat "$WORK/out")"
 [ "$(sync_of lille given)" -gt 0 ] || fail "lille leaves nothing for beta"
-if shows beta 5CG7XK2; then fail "beta has it already"; fi
+if shows beta 5CG7XK2 received; then fail "beta has it already"; fi
 [ "$(sync_of beta taken)" -gt 0 ] || fail "nothing came"
-shows beta 5CG7XK2 || fail "beta does not show what came"
+shows beta 5CG7XK2 received || fail "beta does not show what came"
 
 say "again and again: nothing more comes or goes"
 [ "$(sync_of beta taken)" = 0 ] || fail "it came twice"
@@ -47,7 +43,7 @@ say "nothing is signed because of a stick"
 receive beta 5CG7XK3
 [ "$(sync_of beta waiting)" = 1 ] || fail "beta does not say that an event waits"
 sync_of lille taken >/dev/null
-if shows lille 5CG7XK3; then fail "it was signed without a link"; fi
+if shows lille 5CG7XK3 received; then fail "it was signed without a link"; fi
 
 say "two at once do not write the same file"
 if flock "$STICK/tracd" "$BIN/trac" --home "$WORK/beta" sync "$STICK" >/dev/null 2>"$WORK/err"; then
@@ -60,7 +56,7 @@ if grep -raE 'alpha|beta|lille|5CG7XK|received' "$STICK"; then fail "there is pl
 
 say "a file that was cut off is read up to there, and whole the next time"
 receive alpha 5CG7XK4
-wait_for 20 "lille has it" shows lille 5CG7XK4
+wait_for 20 "lille has it" shows lille 5CG7XK4 received
 mapfile -t before < <(cksum "$STICK"/tracd/*.trac)
 [ "$(sync_of lille given)" -gt 0 ] || fail "lille leaves nothing"
 file=$(cksum "$STICK"/tracd/*.trac | grep -vFx "$(printf '%s\n' "${before[@]}")" | cut -d' ' -f3-)
@@ -68,10 +64,10 @@ cp "$file" "$WORK/whole"
 truncate -s -9 "$file"
 printf 'half a file' >"$STICK/tracd/tracd.new"
 [ "$(sync_of beta unread)" = 1 ] || fail "nothing is said of the damage"
-if shows beta 5CG7XK4; then fail "it came out of a damaged sheet"; fi
+if shows beta 5CG7XK4 received; then fail "it came out of a damaged sheet"; fi
 cp "$WORK/whole" "$file"
 [ "$(sync_of beta taken)" -gt 0 ] || fail "the whole file brings nothing"
-shows beta 5CG7XK4 || fail "beta does not show it"
+shows beta 5CG7XK4 received || fail "beta does not show it"
 [ ! -e "$STICK/tracd/tracd.new" ] || fail "half a file stays"
 
 say "much takes several sheets; a small stick takes it in several rounds, and a kill does no harm"
@@ -126,7 +122,7 @@ small() {
 rm "$STICK"/tracd/*
 sync_of beta given >/dev/null
 for i in {10..99}; do receive alpha "5CG7XL$i"; done
-wait_for 20 "lille has them" shows lille 5CG7XL99
+wait_for 20 "lille has them" shows lille 5CG7XL99 received
 small 8k >"$WORK/out" || true
 grep -q 'The USB drive is full' "$WORK/out" || fail "$(cat "$WORK/out")"
 if small 4k >"$WORK/out"; then fail "there is room in none: $(cat "$WORK/out")"; fi
@@ -139,7 +135,7 @@ cp -r "$WORK/beta" "$WORK/copy"
 cp -r "$WORK/beta.fence" "$WORK/copy.fence"
 start beta
 receive beta 5CG7XK5
-wait_for 20 "lille has it" shows lille 5CG7XK5
+wait_for 20 "lille has it" shows lille 5CG7XK5 received
 stop beta
 rm -r "$WORK/beta" "$WORK/beta.fence"
 mv "$WORK/copy" "$WORK/beta"
@@ -155,5 +151,5 @@ quarantine_is true || fail "it does not see that more was signed"
 stop beta
 start beta
 wait_for 20 "what is missing has come back" quarantine_is false
-for serial in 5 6 7; do wait_for 20 "lille has all" shows lille "5CG7XK$serial"; done
+for serial in 5 6 7; do wait_for 20 "lille has all" shows lille "5CG7XK$serial" received; done
 check_all

@@ -3,11 +3,7 @@
 # and a whole device, or uses other attestations, and signs the result. Both verifiers report it.
 # area: verify
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/verify/attestation.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/verify/attestation.bash
 
 # certify NAME OPTION...: alpha writes NAME.pdf and NAME.bundle

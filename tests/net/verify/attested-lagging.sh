@@ -3,11 +3,7 @@
 # when the file's checkpoint is newer, when the hub is cut off, and when a log has two histories.
 # area: verify
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/verify/attestation.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/verify/attestation.bash
 confirming repeated
 

@@ -3,11 +3,7 @@
 # offline.
 # area: verify
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/verify/attestation.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/verify/attestation.bash
 
 # bundle NODE NAME

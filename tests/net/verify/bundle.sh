@@ -5,10 +5,7 @@
 # omit entries, or belong to another network, are refused.
 # area: verify
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 confirming not_arrived not_counted
 
 record() { # NODE SERIAL
@@ -32,7 +29,7 @@ is() {
 said() { grep -- "$1" "$WORK/said" >/dev/null || fail "not said: $1; but: $(cat "$WORK/said")"; }
 unsaid() { ! grep -- "$1" "$WORK/said" >/dev/null || fail "said: $1: $(cat "$WORK/said")"; }
 bundle() { trac "$1" show 5CG7XK2 --proof "$WORK/$2" >/dev/null; }
-shows() { # NODE WORD
+history_has() { # NODE WORD
 	trac "$1" show 5CG7XK2 --json | tr -d ' \n' | grep -- "$2" >/dev/null
 }
 
@@ -42,7 +39,7 @@ make_node workshop beta --commune 59350
 start alpha
 start beta
 record alpha 5CG7XK2
-wait_for 60 "it is published" shows authority '"proved":1'
+wait_for 60 "it is published" history_has authority '"proved":1'
 bundle authority first
 
 say "who signed, by which statement, and what nobody can prove"
@@ -74,14 +71,14 @@ said '^Not proved:  *this file does not prove that the events are true'
 
 say "left out, and replayed"
 record beta 5CG7XK2
-wait_for 60 "the second is published" shows authority '"proved":2'
+wait_for 60 "the second is published" history_has authority '"proved":2'
 bundle authority second
 is 0 --known "$WORK/first" "$WORK/second"
 said 'no log in this file is older'
 is 2 --known "$WORK/second" "$WORK/first"
 said 'MISSING ENTRIES: .*: 1; the first is beta/0'
 said 'it lacks 1 entries'
-wait_for 60 "alpha has the second" shows alpha '"proved":2'
+wait_for 60 "alpha has the second" history_has alpha '"proved":2'
 record alpha OTHER0001
 trac alpha member rotate -o "$WORK/rotation" >/dev/null
 record alpha 5CG7XK2
@@ -93,7 +90,7 @@ short 2 "$WORK/pending"
 said '^Do NOT rely on this file'
 said '^Beware:  *events that their author has not signed yet: 1'
 trac authority member rotate --yes "$WORK/rotation" >/dev/null
-wait_for 60 "the new key signs" shows authority '"proved":3'
+wait_for 60 "the new key signs" history_has authority '"proved":3'
 bundle authority rotated
 is 0 "$WORK/rotated"
 said '(entries: 3) is signed by the key .*Statement 3 of the member log registers .*: 2$'
@@ -130,7 +127,7 @@ next_port
 make_node hub lille --listen "127.0.0.1:$PORT" --address "127.0.0.1:$PORT"
 start lille
 LILLE="$(field lille link_key)@127.0.0.1:$PORT"
-wait_for 60 "lille holds all" shows lille '"proved":2'
+wait_for 60 "lille holds all" history_has lille '"proved":2'
 joined alpha
 stop lille
 stop alpha
@@ -140,14 +137,14 @@ cp -a "$WORK/alpha.fence" "$WORK/spare.fence"
 only_peer spare "$LILLE"
 start alpha
 record alpha 5CG7XK2
-wait_for 60 "the authority has one history" shows authority '"tree_size":4'
+wait_for 60 "the authority has one history" history_has authority '"tree_size":4'
 stop alpha
 stop authority
 start lille
 start spare
 record spare 5CG7XK2
 record spare 5CG7XK2
-wait_for 60 "lille has the other" shows lille '"tree_size":5'
+wait_for 60 "lille has the other" history_has lille '"tree_size":5'
 stop spare
 start authority
 forked() { trac "$1" evidence --json | grep '"common": 3' >/dev/null; }
@@ -169,7 +166,7 @@ wait_for 60 "it has an answer" answered
 trac alpha recover --new-epoch --reason fork --yes -o "$WORK/epoch" >/dev/null
 trac authority member epoch "$WORK/epoch" >/dev/null
 # both nodes have the entries of both histories
-closed() { shows "$1" '"orphans":2'; }
+closed() { history_has "$1" '"orphans":2'; }
 wait_for 60 "lille has closed it" closed lille
 wait_for 60 "the authority holds both" closed authority
 bundle lille lille.bundle

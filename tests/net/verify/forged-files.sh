@@ -3,13 +3,8 @@
 # have a false signature or contradict what was signed.
 # area: verify
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/lib/member.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/lib/member.bash
-# shellcheck source=tests/net/verify/attestation.bash
 . tests/net/verify/attestation.bash
 
 # certify NAME: alpha writes NAME.pdf and NAME.bundle

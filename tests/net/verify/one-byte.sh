@@ -3,11 +3,7 @@
 # This also holds for the page /verify.
 # area: verify
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/verify/attestation.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/verify/attestation.bash
 confirming foreign_disk
 

@@ -3,13 +3,8 @@
 # refuses. With a hub, a proof that is made just after an event is cosigned.
 # area: verify
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/verify/attestation.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/verify/attestation.bash
-# shellcheck source=tests/net/api_lib.sh
 . tests/net/api_lib.sh
 
 # agrees STATUS FILE COMMAND...: the command writes the file, and warns if its verification fails

@@ -4,10 +4,7 @@
 # only x/mod, and by openssl.
 # area: verify
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 # events FROM TO: announces donations of 9 kB each, so that an entry bundle is sent in pieces
 events() {

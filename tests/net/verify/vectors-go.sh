@@ -2,10 +2,7 @@
 # The vectors in tests/vectors/tlog that every clone tests are exactly what Go's library produces.
 # area: verify
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 if ! installed go || [ ! -d /usr/share/gocode/src/golang.org/x/mod ]; then
 	say "missing: golang-go and golang-golang-x-mod-dev"

@@ -3,10 +3,7 @@
 # Tessera wrote, and the proofs of transparency-dev/merkle.
 # area: verify
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 need_built unit/test_{tree_vectors,checkpoint,note_verify,tile_verify}
 
 export TRAC_THIRD_PARTY=${TRAC_THIRD_PARTY:-../shared/data/third-party}

@@ -4,11 +4,8 @@
 # A part is a range of seeds, or the saved walks whose names begin with some letters.
 # area: walk
 # cost: heavy split
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
+. "$(dirname "$0")/../begin.bash"
 [ "${1:-}" != --list ] || { echo a-d e-o p-z 0:3 3:6; exit; }
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
 for tool in node pdftotext; do
 	installed $tool || { say "missing: $tool"; exit 0; }
 done

@@ -2,11 +2,7 @@
 # A mistyped size of a disk, and a mistyped number that several makers have, can be corrected.
 # area: walk
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 network alpha beta
 

@@ -2,9 +2,6 @@
 # One random walk through the application, the commands and the API gives no sanitizer's report.
 # area: walk
 # cost: heavy sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 installed node pdftotext || { say "missing: node or pdftotext"; exit 0; }
 TZ=Europe/Paris PYTHONDONTWRITEBYTECODE=1 tests/world/walk/walk.py 6:7 --only devices

@@ -2,6 +2,5 @@
 # One saved walk breaks no law, and some saved walk has each action.
 # area: walk
 # cost: heavy quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-exec tests/net/walk/laws.sh tests/world/walk/found/disk-taken-out.walk
+. "$(dirname "$0")/../begin.bash"
+tests/net/walk/laws.sh tests/world/walk/found/disk-taken-out.walk

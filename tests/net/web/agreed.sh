@@ -2,10 +2,7 @@
 # The search finds what people type, one question has one number, and documents read well.
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null
 start alpha

@@ -2,11 +2,7 @@
 # The page that corrects a wipe makes its link "Go back" early, and writes it after many texts.
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 
 trac lac init standalone --name lac --commune 31555 >/dev/null

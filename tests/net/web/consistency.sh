@@ -2,10 +2,7 @@
 # What a page says agrees with the rest of that page, and with the pages that it links to.
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null
 start alpha

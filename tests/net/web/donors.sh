@@ -2,10 +2,7 @@
 # A donor is one record however it was entered, and its certificate has only its own devices.
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris   # the application dates an arrival by the time zone of the commune
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null

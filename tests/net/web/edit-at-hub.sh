@@ -3,11 +3,7 @@
 # weighed. It agrees with the workshop on each device.
 # area: web
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 make_authority
 start_hubs hub

@@ -2,11 +2,7 @@
 # A corrected serial number takes its events with it, and frees the old number.
 # area: web
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
 confirming not_arrived other_maker disputed
 network alpha beta

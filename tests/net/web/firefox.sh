@@ -3,15 +3,9 @@
 # so that Firefox can reach nothing but loopback. PICTURES=DIR keeps screenshots there.
 # area: web
 # cost: heavy
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-if [ -z "${IS_APART:-}" ] && unshare -rn true 2>/dev/null; then
-	IS_APART=1 exec unshare -rn "tests/net/web/${0##*/}"
-fi
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
+enter_namespaces --map-root-user --net
 installed firefox-esr ip || { say "missing: firefox-esr or iproute2"; exit 0; }
-[ -n "${IS_APART:-}" ] || { say "not possible: this machine gives no namespaces"; exit 0; }
 ip link set lo up
 
 make_authority

@@ -2,10 +2,7 @@
 # The lists show what keeps a hand-over out of the FNE indicator, and when a loan is due.
 # area: web
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null
 start alpha

@@ -2,10 +2,7 @@
 # The indexes of the stock give every list in the order of a plain sort.
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null
 start alpha

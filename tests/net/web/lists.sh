@@ -2,10 +2,7 @@
 # Lists of devices are sorted, filtered and paged; search covers notes and reservations.
 # area: web
 # cost: light quick
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null
 start alpha

@@ -2,10 +2,7 @@
 # Photos are found by every identifier of their device, and are deleted by age.
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 late_clock || exit 0
 
 page() { curl -sL -b "$WORK/jar" -H 'Accept-Language: en' "${@:2}" "${site:?}$1"; }

@@ -3,10 +3,7 @@
 # The walker checks the same on random stories (tests/world/walk/people.py).
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null

@@ -2,10 +2,7 @@
 # The QR code on the settings page lets no phone in after 10 minutes, and guesses are limited.
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 late_clock || exit 0
 
 make_authority

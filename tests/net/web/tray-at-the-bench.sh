@@ -2,10 +2,7 @@
 # The tray states a total price, follows a colleague's arrivals, and knows phones by their IMEI.
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 DONOR=12345678200010 FROM=(donor_type=company "donor=$DONOR")
 trac alpha init standalone --name alpha --commune 31555 >/dev/null

@@ -2,10 +2,7 @@
 # Two spellings of a donor become one donor, and both receipts keep their lines.
 # area: web
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null

@@ -2,10 +2,7 @@
 # An event reaches the right device, and its correction is described truly.
 # area: web
 # cost: light
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 export TZ=Europe/Paris
 
 trac alpha init standalone --name alpha --commune 31555 >/dev/null

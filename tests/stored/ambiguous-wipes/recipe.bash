@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Eight devices, of which six count as erased although a record leaves the wiped disk open.
 # releases: 1.4.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 SWAPPED=5CG1000AA1 SAME_DAY=5CG2000BB2 LATE_DISK=5CG3000CC3 TWO_DISKS=5CG4000DD4

@@ -1,9 +1,7 @@
 # shellcheck shell=bash
 # Five devices that count as ready, although their announcements demand a stronger wipe.
 # releases: 1.2.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-# shellcheck source=tests/net/device/announcements.bash
 . tests/net/device/announcements.bash
 
 node=old

@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Two certified devices whose disks were changed, one before its wipe and one after it.
 # releases: 1.4.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 WIPE=(medium.type=other technique=overwrite tool=nwipe verification=full result=success)

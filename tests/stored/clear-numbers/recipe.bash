@@ -2,7 +2,6 @@
 # Three devices that have only an inventory number, which the log has without a code. The workshop
 # lac has shipped OLD-0002 to pont, and its settings have keep_prices.
 # releases: 1.6.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 network lac pont

@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # A workshop has reported the households of 2024, and has deleted their rows.
 # releases: 1.3.0
-# shellcheck source=tests/net/indicators/deletion.bash
 . tests/net/indicators/deletion.bash
 
 set_date 2027-02-15

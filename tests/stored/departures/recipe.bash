@@ -1,9 +1,7 @@
 # shellcheck shell=bash
 # A list of departures that lacks the devices which came back.
 # releases: 1.4.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-# shellcheck source=tests/net/device/departures.bash
 . tests/net/device/departures.bash
 
 node=lac

@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # The workshop beta has signed monthly reports while its clock was a year ahead.
 # releases: 1.2.0
-# shellcheck source=tests/net/record/clocks.bash
 . tests/net/record/clocks.bash
 
 make_authority

@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # A workshop has reported four households, of which two count for the national goal.
 # releases: 1.3.0
-# shellcheck source=tests/net/indicators/goal.bash
 . tests/net/indicators/goal.bash
 
 set_date 2028-03-15

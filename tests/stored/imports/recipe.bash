@@ -1,9 +1,11 @@
 # shellcheck shell=bash
 # Three workshops that have imported files, some of which wait for review: "lists" has lists,
 # "streams" has JSON lines, and "reports" has the reports of tools.
-# releases: 0.1.0 0.2.0 0.3.0-early 0.3.0 1.0.0 1.1.0 1.2.0 1.3.0 1.4.0 1.5.0 1.6.0
+# releases: 0.1.0 0.2.0 0.3.0-early 0.3.0 1.0.0 1.1.0 1.2.0 1.3.0 1.4.0 1.5.0 1.6.0 2.0.0
 
 export TZ=Europe/Paris
+confirm=()
+! is_since 2.0.0 || confirm=(--confirm "not_arrived,already_here,already_gone,repeated")
 make_authority
 for node in lists streams reports; do
 	make_node workshop $node --commune 31254
@@ -16,7 +18,7 @@ cat >"$WORK/list.csv" <<-'END'
 	stocked,2026-03-12,5CG8123ABD,#N/A,shop
 	Stocked,2026-03-12,5CG8123ABE,Hewlett Packard,storeroom
 END
-trac lists import --quiet "$WORK/list.csv"
+trac lists import --quiet "$WORK/list.csv" "${confirm[@]}"
 field_is lists own_size 3 || fail "not three events"
 printf '%s\n' kind,date,serial,maker,place stocked,2026-03-12,5CG8123ABG,HP,moon \
 	stocked,2019-03-12,5CG8123ABH,HP,shop >"$WORK/bad.csv"
@@ -46,7 +48,7 @@ jq -c '. + {id: ("0123456789abcdef0123456789abcde" + (input_line_number | tostri
 # This version refuses the lot as a possible name, unless it is a known role.
 [ "$VERSION" != 0.3.0-early ] || exits 0 trac streams people --role "don Kowalczyk"
 exits 0 trac streams import "$WORK/plain.jsonl"
-exits 0 trac streams import "$WORK/ids.jsonl"
+exits 0 trac streams import "$WORK/ids.jsonl" "${confirm[@]}"
 
 sed s/S21HNXAG512345X/S21HNXAG500010X/g $bench/erasure/nwipe033-sda-dodshort.log |
 	cat $bench/erasure/nwipe042-bad-disk.log - >"$WORK/past/appended.log"

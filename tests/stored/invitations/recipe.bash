@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # An authority with two open invitations, and its backup, which contains them.
 # releases: 1.5.0
-# shellcheck source=tests/net/admission/invitations.bash
 . tests/net/admission/invitations.bash
 
 make_authority

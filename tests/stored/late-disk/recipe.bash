@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Certificates that count a device whose change of disk was typed after the wipe of the new disk.
 # releases: 1.5.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 LATE=5CG1000AA1 PLAIN=5CG2000BB2

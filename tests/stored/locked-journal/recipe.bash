@@ -2,7 +2,6 @@
 # A workshop was restarted while its private database was locked, and crashed. Its journal has an
 # acknowledged event with a number that this version would skip.
 # releases: 1.2.0
-# shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
 
 for _ in {1..9}; do

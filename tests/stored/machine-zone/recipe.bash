@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # A workshop in Toulouse has imported local times on a machine in UTC.
 # releases: 1.3.0
-# shellcheck source=tests/net/node/zones.bash
 . tests/net/node/zones.bash
 
 workshop old 31555

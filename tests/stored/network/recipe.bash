@@ -1,10 +1,8 @@
 # shellcheck shell=bash
 # An authority, a hub and the workshop alpha, which uses every kind of data that the release has. It
 # makes a backup and documents, and then crashes. So does the standalone workshop solo.
-# releases: 0.1.0 0.2.0 0.3.0-early 0.3.0 1.0.0 1.1.0 1.2.0 1.3.0 1.4.0 1.5.0 1.6.0
-# shellcheck source=tests/net/backup/workshop.bash
+# releases: 0.1.0 0.2.0 0.3.0-early 0.3.0 1.0.0 1.1.0 1.2.0 1.3.0 1.4.0 1.5.0 1.6.0 2.0.0
 . tests/net/backup/workshop.bash
-# shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
 
 make_authority
@@ -36,8 +34,11 @@ if is_since 0.3.0-early; then
 	wait_for 60 "all nodes have a tombstone" is_erased
 fi
 if is_since 0.3.0; then
+	confirm=()
+	! is_since 2.0.0 || confirm=(confirm=never_received)
 	trac alpha record --quiet made_available serial=5CG8STORE2 maker=HP mode=loan department=31 \
-		recipient_type=final_user public=low_income person='Zoe Quelennec' date=2026-03-04
+		recipient_type=final_user public=low_income person='Zoe Quelennec' date=2026-03-04 \
+		"${confirm[@]}"
 fi
 
 size=$(field alpha own_size)

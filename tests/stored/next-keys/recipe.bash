@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # A restored workshop in quarantine. A refused trac member rotate has left its next keys behind.
 # releases: 1.4.0
-# shellcheck source=tests/net/keys/keys.bash
 . tests/net/keys/keys.bash
 
 make_authority

@@ -2,7 +2,6 @@
 # A workshop and its backup, with three recipients of which one is forgotten. Nothing in them
 # identifies the hash key.
 # releases: 1.2.0
-# shellcheck source=tests/net/ledger/journal.bash
 . tests/net/ledger/journal.bash
 
 day=2026-10-10

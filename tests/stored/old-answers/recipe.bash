@@ -2,7 +2,6 @@
 # Serial numbers that later versions refuse, and the wipe of a disk on a USB port, which waits for
 # review.
 # releases: 0.3.0
-# shellcheck source=tests/net/erasure/reports.bash
 . tests/net/erasure/reports.bash
 
 make_authority

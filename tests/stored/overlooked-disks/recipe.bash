@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Seven laptops that count as erased, although the stored reports of most say otherwise.
 # releases: 0.3.0
-# shellcheck source=tests/net/erasure/reports.bash
 . tests/net/erasure/reports.bash
 
 make_authority

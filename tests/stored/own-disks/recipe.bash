@@ -1,9 +1,7 @@
 # shellcheck shell=bash
 # Two reports of desktop computers that were imported with --own-disks, without an inventory.
 # releases: 1.5.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-# shellcheck source=tests/net/erasure/desktops.bash
 . tests/net/erasure/desktops.bash
 
 trac lac init standalone --name lac --commune 31555 >/dev/null

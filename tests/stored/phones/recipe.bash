@@ -1,9 +1,7 @@
 # shellcheck shell=bash
 # Seventy phones with one placeholder as their serial number, which that version does not count.
 # releases: 1.2.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
-# shellcheck source=tests/net/device/phones.bash
 . tests/net/device/phones.bash
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

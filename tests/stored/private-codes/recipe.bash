@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Three hand-overs, whose devices have a private serial number, maker or inventory number.
 # releases: 0.3.0
-# shellcheck source=tests/net/indicators/private_codes.bash
 . tests/net/indicators/private_codes.bash
 
 make_authority

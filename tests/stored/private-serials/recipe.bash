@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Serial numbers that the filter for names has replaced by codes which only their workshop knows.
 # releases: 1.0.0
-# shellcheck source=tests/net/query/coded.bash
 . tests/net/query/coded.bash
 
 make_authority

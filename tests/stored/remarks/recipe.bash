@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Reports of Blancco whose successes with a remark were signed as partial wipes.
 # releases: 1.5.0
-# shellcheck source=tests/net/import/remarks.bash
 . tests/net/import/remarks.bash
 
 trac shop init standalone --name shop --commune 31555 >/dev/null

@@ -2,7 +2,6 @@
 # The log of lac has two histories, one at the authority and one at the hub. Neither server knows
 # that yet, and the revocation of lac names no final version.
 # releases: 1.4.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 network lac

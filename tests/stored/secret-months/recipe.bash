@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Two hubs have published a year whose months are all secret.
 # releases: 1.5.0
-# shellcheck source=tests/net/indicators/year.bash
 . tests/net/indicators/year.bash
 
 make_authority

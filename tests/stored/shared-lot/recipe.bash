@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # A certificate for a lot, which has the devices of all lots of that name.
 # releases: 1.2.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 network alpha beta

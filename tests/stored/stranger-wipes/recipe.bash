@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # The workshop alpha counts two devices as erased by the events of a member that never had them.
 # releases: 1.0.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 network alpha beta

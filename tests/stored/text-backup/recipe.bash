@@ -2,7 +2,6 @@
 # A workshop and its backup, with private data in text files. The home "bare" is the same workshop
 # after a restore of its keys alone.
 # releases: 0.3.0
-# shellcheck source=tests/net/backup/workshop.bash
 . tests/net/backup/workshop.bash
 
 start_workshop

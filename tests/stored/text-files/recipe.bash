@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # A workshop with every kind of private data that the version keeps in files, and its answers.
 # releases: 0.1.0 0.2.0 0.3.0-early 0.3.0
-# shellcheck source=tests/net/privatedb/old_home.bash
 . tests/net/privatedb/old_home.bash
 
 # fill_home NAME DEVICES: uses every kind of private data that the version has

@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Lists whose types were omitted or guessed, and a failed wipe that an older copy has hidden.
 # releases: 1.5.0
-# shellcheck source=tests/net/import/types.bash
 . tests/net/import/types.bash
 
 list own 8TXA00 ";Date d'entrée;RAM;Reconditionné le;Statut;Date de sortie;Public" \

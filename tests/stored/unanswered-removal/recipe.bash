@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # A certified device whose removal of a disk does not say which disk came out.
 # releases: 1.5.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 network lac

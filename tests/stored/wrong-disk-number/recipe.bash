@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # A certified device. The wipe of its new disk was given the number of its old disk.
 # releases: 1.4.0
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 
 pc=5CG1000AA1

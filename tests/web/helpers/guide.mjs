@@ -1,5 +1,5 @@
 // The day of doc/guide.md, with the buttons that it names: in French on a laptop, then in English on a
-// phone. With KEEP it also takes the guide's screenshots (see ../screenshots.sh).
+// phone. With PICTURES it also takes the guide's screenshots (see ../screenshots.sh).
 import { execFileSync } from "node:child_process"
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
@@ -80,13 +80,13 @@ async function volunteer({ address, folder }, lang, viewport) {
 			await p.text()
 			const over = await tooWide(page)
 			check(!over, `${name}: ${over}`)
-			if (!process.env.KEEP)
+			if (!process.env.PICTURES)
 				return
 			await page.setViewportSize(size)
 			await page.mouse.move(0, 0)
 			await page.evaluate(() => scrollTo(0, 0))
 			await page.locator("main:not(.fresh)").waitFor()
-			await page.screenshot({ path: join(process.env.KEEP, "guide", lang, `${name}.png`) })
+			await page.screenshot({ path: join(process.env.PICTURES, "guide", lang, `${name}.png`) })
 			await page.setViewportSize(viewport)
 		},
 	}

@@ -5,6 +5,7 @@ import { check } from "../lib.mjs"
 
 // A shell script that mounts a removable drive at "$1", as a desktop does for the user "$2".
 export const PLUG = `mkdir -p "$1" /sys/class/block/disk/sdz1
+	echo 1 >/sys/class/block/disk/sdz1/partition
 	ln -sf disk/sdz1 /sys/class/block; echo 1 >/sys/class/block/disk/removable
 	mount -t tmpfs -o "mode=700,uid=$(id -u "$2")" /dev/sdz1 "$1"`
 

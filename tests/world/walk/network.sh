@@ -3,9 +3,7 @@
 # input moves all clocks to the next 3rd of a month, when workshops report their households.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
 . tests/net/lib.sh
-# shellcheck source=tests/net/device/network.bash
 . tests/net/device/network.bash
 START_HUB=start_public_hub network alpha beta >&2
 apis=()
