@@ -5,10 +5,11 @@ Each line has the directory of a build and a command. A test that this run canno
 place of the directory, and a remark has "#". Run this program in the root of the tree. Without an
 option, it prints all tests.
 
-With --sample, the list begins with the tests that are not committed yet, or that have changed in
-the most recent commits since the last release. Then two tests of the changed areas alternate with
-one of the rotation, which is all other tests in a fixed order. The newest changes come first. The
-number of commits decides where the rotation begins, so two runs of one commit have the same order.
+With --sample, it omits the tests of --quick and --core, which continuous integration always runs.
+The list then begins with the tests that are not committed yet, or that have changed in the most
+recent commits since the last release. Then two tests of the changed areas alternate with one of the
+rotation, which is all other tests in a fixed order. The newest changes come first. The number of
+commits decides where the rotation begins, so two runs of one commit have the same order.
 """
 import argparse
 import hashlib
@@ -20,6 +21,8 @@ from pathlib import Path
 
 from catalogue import Test, all_tests, area_table, areas_of
 
+# Recording, durability, replication and lookups.
+CORE_AREAS = ('record', 'ledger', 'privatedb', 'replication', 'query')
 RECENT_COMMITS = 30
 # The rotation advances slowly, so that one more commit barely changes a sample that has passed.
 TESTS_PER_COMMIT = 5
@@ -29,6 +32,13 @@ START_ORDER = ('waiting', 'heavy', 'light', 'long')
 
 def unique(items: Iterable) -> list:
     return list(dict.fromkeys(items))
+
+
+def is_core(test: Test) -> bool:
+    """Returns true for a light network test of a core area that make check does not run."""
+    directories = tuple(f'tests/net/{area}/' for area in CORE_AREAS)
+    return (test.files[0].startswith(directories) and test.cost == 'light'
+            and not test.is_quick and not test.seeds)
 
 
 def git(*arguments: str) -> list[str]:
@@ -76,7 +86,7 @@ def pick_sample(tests: list[Test]) -> list[str]:
     files = recent_files(Path('tests/stored/releases.tsv').read_text('utf-8').split()[-1])
     commits = int(''.join(git('rev-list', '--count', 'HEAD')) or 0)
 
-    ring = rotate([test for test in tests if not test.is_quick], commits)
+    ring = rotate([test for test in tests if not test.is_quick and not is_core(test)], commits)
     changed = unique(test for file in files for test in ring if file in test.files)
     # A changed test says nothing about the other tests of its area.
     test_files = {file for test in tests for file in test.files}
@@ -119,6 +129,8 @@ def main() -> None:
     parser.add_argument('sanitized', nargs='?', help='that of the sanitized build, if there is one')
     choice = parser.add_mutually_exclusive_group()
     choice.add_argument('--quick', action='store_true', help='only the tests of make check')
+    choice.add_argument('--core', action='store_true',
+                        help='the other light tests of ' + ', '.join(CORE_AREAS))
     choice.add_argument('--sample', action='store_true',
                         help='all other tests, ordered by recent changes and by the rotation')
     choice.add_argument('--areas', type=str.split, help='only the tests of these areas')
@@ -127,6 +139,8 @@ def main() -> None:
     tests = all_tests(options.build, options.sanitized or options.build)
     if options.quick:
         tests = [test for test in tests if test.is_quick]
+    if options.core:
+        tests = [test for test in tests if is_core(test)]
     if options.areas:
         tests = select_areas(tests, options.areas)
     for line in pick_sample(tests) if options.sample else pick_whole(tests):

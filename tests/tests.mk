@@ -117,14 +117,14 @@ $(WITH_STORE): private LDFLAGS += $(WRAPPED:%=-Wl,--wrap=mdb_%)
 endif
 
 # Warnings are errors only in the full checks: a newer compiler must not break other builds.
-check-changes check-all check-clang: export WERROR = -Werror
+check-core check-changes check-all check-clang: export WERROR = -Werror
 
 # These targets build all that their tests run, so the tests need not check it (tests/net/lib.sh).
-check check-changes check-all coverage: export ALL_BUILT = 1
+check check-core check-changes check-all coverage: export ALL_BUILT = 1
 
 # The summary and the deadline count from this time. .ci/run passes its own.
 BEGAN := $(or $(BEGAN),$(shell date +%s))
-check check-changes check-all: export BEGAN := $(BEGAN)
+check check-core check-changes check-all: export BEGAN := $(BEGAN)
 
 # Otherwise the first test of a mixed network would build the release within its time limit. These
 # tests report a failure.
@@ -142,17 +142,21 @@ check: packages-check
 	@tests/pick.py $(BUILD) --quick | V='$(V)' tests/run.sh
 endif
 
-# No test starts after MINUTES, and run.sh stops the last ones six minutes later.
-check-changes: MINUTES ?= 27
-check-changes: packages-check-all
+# All that the targets below run: both builds, and the last release.
+check-programs: packages-check-all
 	$(QUIET_MAKE) all tests sanitized
 	@$(BUILD_RELEASE)
+
+check-core: check-programs
+	@tests/pick.py $(BUILD) $(SANITIZED) --core | V=1 LIMIT=900 tests/run.sh
+
+# No test starts after MINUTES, and run.sh stops the last ones six minutes later.
+check-changes: MINUTES ?= 27
+check-changes: check-programs
 	@tests/pick.py $(BUILD) $(SANITIZED) --sample | \
 		V=1 LIMIT=900 DEADLINE=$$(($(BEGAN) + $(MINUTES) * 60)) tests/run.sh
 
-check-all: packages-check-all
-	$(QUIET_MAKE) all tests sanitized
-	@$(BUILD_RELEASE)
+check-all: check-programs
 	@tests/check-all.sh $(BUILD) $(SANITIZED)
 
 # Searches with libFuzzer for TIME seconds in all. TARGETS='csv note' selects targets.
@@ -160,7 +164,7 @@ TIME = 600
 SEARCH = $(BUILD)/search
 fuzz:
 	@$(PACKAGES) $(BUILD_PACKAGES) $(FUZZ_PACKAGES)
-	@$(MAKE) $(JOBS) BUILD=$(SEARCH) CC='$(CCACHE)clang-19' \
+	@$(MAKE) $(JOBS) BUILD=$(SEARCH) CC='$(CCACHE)clang-22' \
 		SANITIZE=address,undefined,fuzzer-no-link $(TARGETS:%=$(SEARCH)/fuzz/fuzz_%)
 	@tests/fuzz/search.sh $(SEARCH) '$(TIME)' $(TARGETS)
 
@@ -224,6 +228,7 @@ soak-private: all $(BUILD)/liar/tracd
 	@BUILD=$(BUILD) tests/net/privatedb/power-loss.sh 200
 	@BUILD=$(BUILD) tests/net/privatedb/concurrent.sh 60
 	@BUILD=$(BUILD) tests/net/privatedb/migration-killed.sh 1
+	@BUILD=$(BUILD) tests/net/privatedb/conversion-killed.sh 1
 	@BUILD=$(BUILD) tests/net/privatedb/large.sh 300000
 	@BUILD=$(BUILD) tests/net/privacy/erase-everywhere.sh 300000
 
@@ -234,11 +239,11 @@ soak-private: all $(BUILD)/liar/tracd
 CLANG_SRC = $(wildcard proto/*/*.c store/*/*.c daemon/*.c daemon/*/*.c cli/*.c cli/*/*.c \
 	cli/*/*/*.c tests/*/*.c)
 check-clang: $(GEN_H)
-	@clang-19 -fsyntax-only $(CPPFLAGS) $(ALL_TARGETS) -std=c23 $(WARNINGS) \
+	@clang-22 -fsyntax-only $(CPPFLAGS) $(ALL_TARGETS) -std=c23 $(WARNINGS) \
 		$(CLANG_SRC:%=-Xclang %) -x c /dev/null
 	@echo "clang: $(words $(CLANG_SRC)) files without a warning"
 
-.PHONY: check check-changes check-all check-clang sanitized
+.PHONY: check check-programs check-core check-changes check-all check-clang sanitized
 
 include tests/bench/bench.mk
 include tests/bench/workshop.mk

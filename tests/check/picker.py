@@ -57,11 +57,20 @@ class Picker(unittest.TestCase):
         output('git', 'add', '--force', *files)
         commit()
 
-    def test_every_test_is_quick_or_listed_or_counted_as_not_started(self):
+    def test_every_test_is_quick_or_core_or_listed_or_counted_as_not_started(self):
         commit('daemon/usb/import.c')
         self.change_tests('tests/net/upgrade/go-back.sh', 'tests/net/node/one-hub.sh')
-        lines = pick('--quick') + [line for line in pick('--sample') if line[0] != '#']
+        lines = pick('--quick') + pick('--core')
+        lines += [line for line in pick('--sample') if line[0] != '#']
         self.assertEqual(sorted(map(name, lines)), sorted(map(name, pick())))
+
+    def test_no_light_test_of_a_core_area_depends_on_the_sample(self):
+        always = {line.split()[1] for line in pick('--quick') + pick('--core')}
+        for area in 'record', 'ledger', 'privatedb', 'replication', 'query':
+            light = {str(script) for script in Path('tests/net', area).glob('*.sh')
+                     if '\n# cost: light' in script.read_text()}
+            self.assertGreater(len(light), 10)
+            self.assertEqual(light - always, set())
 
     def test_one_commit_has_one_order_and_the_next_one_advances(self):
         first = pick('--sample')
