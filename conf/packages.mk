@@ -4,7 +4,7 @@ required = $(shell awk '$$1 == "$(1)" { print $$2 }' conf/packages.tsv)
 BUILD_PACKAGES := $(call required,build) $(if $(CORE),,$(call required,workshop))
 DEMO_PACKAGES = $(call required,demo)
 CHECK_PACKAGES = $(DEMO_PACKAGES) $(call required,check)
-CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang-19 shellcheck systemd mandoc time \
+CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang-22 shellcheck systemd mandoc time \
 	openssh-server fonts-dejavu-core zbar-tools librsvg2-bin \
 	golang-go golang-golang-x-mod-dev chromium chromium-headless-shell postgresql \
 	iproute2 nftables firefox-esr git strace qpdf \
@@ -14,12 +14,12 @@ CHECK_ALL_PACKAGES = $(CHECK_PACKAGES) ccache clang-19 shellcheck systemd mandoc
 BENCH_TOOL_PACKAGES = busybox lftp libwww-perl libnet-ip-perl libuniversal-require-perl \
 	libfile-which-perl libxml-treepp-perl libxml-simple-perl libtext-template-perl \
 	libproc-daemon-perl libhttp-daemon-perl libyaml-tiny-perl libparse-edid-perl
-# version 19 is the one that both Debian 12 and 13 have
-LINT_PACKAGES = clang-format-19 clang-tidy-19 flake8 eslint
+# Debian 12 and 13 both have version 22. tests/web/install.sh installs ESLint.
+LINT_PACKAGES = clang-format-22 clang-tidy-22 flake8
 # Debian 12 has promtool only in the package of the server
 PROMTOOL_PACKAGE = $(if $(shell grep -s '^12' /etc/debian_version),prometheus,promtool)
 SCREENSHOT_PACKAGES = pngquant
-FUZZ_PACKAGES = clang-19 libclang-rt-19-dev
+FUZZ_PACKAGES = clang-22 libclang-rt-22-dev
 COVERAGE_PACKAGES = gcovr
 DEB_PACKAGES = build-essential debhelper
 DIST_PACKAGES = patchelf xz-utils libzbar0

@@ -80,7 +80,7 @@ static const char *color_of(const struct map *m, const struct told *t)
 {
 	unsigned class = 0;
 	while (class < m->limits && t->is >= m->limit[class])
-		class ++;
+		class++;
 	return t->is ? class_color(m, class) : "q0";
 }
 

@@ -78,7 +78,8 @@ void record_start_paced(struct record *self, struct call *c);
 /* Adds the times, the commune, a salt and, if it has none, an id. Then it commits the event. */
 int record_own_event(struct record *self, Trac__Event *e, struct fault *f);
 /* The same without the commit. */
-int record_pack_own_event(struct record *self, Trac__Event *e, struct buffer *b, struct fault *f);
+int record_pack_own_event(struct record *self, const Trac__Event *draft, struct buffer *b,
+			  struct fault *f);
 /* Records packed events in a commit of their own. */
 int record_own_entries(struct record *self, const struct span *entry, unsigned count,
 		       struct fault *f);

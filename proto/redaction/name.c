@@ -152,15 +152,17 @@ static const char *plain_spelling(int32_t code)
 	return NULL;
 }
 
-static enum class classify(int32_t code) {
+static enum class classify(int32_t code)
+{
 	const utf8proc_category_t category = utf8proc_category(code);
-	if (is_optional_mark(code) || category == UTF8PROC_CATEGORY_CF) return CLASS_ACCENT;
+	if (is_optional_mark(code) || category == UTF8PROC_CATEGORY_CF)
+		return CLASS_ACCENT;
 	if (code >= 0x02b9 && code <= 0x02bf) /* apostrophes that Unicode calls letters */
-	return CLASS_SEPARATOR;
-	if (category == UTF8PROC_CATEGORY_LU
-	    || category == UTF8PROC_CATEGORY_LT) return CLASS_CAPITAL;
-	if (category >= UTF8PROC_CATEGORY_ND
-	    && category <= UTF8PROC_CATEGORY_NO) return CLASS_DIGIT;
+		return CLASS_SEPARATOR;
+	if (category == UTF8PROC_CATEGORY_LU || category == UTF8PROC_CATEGORY_LT)
+		return CLASS_CAPITAL;
+	if (category >= UTF8PROC_CATEGORY_ND && category <= UTF8PROC_CATEGORY_NO)
+		return CLASS_DIGIT;
 	/* this includes unassigned characters, which may be letters in a later Unicode version */
 	return category <= UTF8PROC_CATEGORY_ME ? CLASS_LETTER : CLASS_SEPARATOR;
 }

@@ -5,12 +5,11 @@
 config=$(cd "$(dirname "$0")/../.." && pwd)
 . "$(dirname "$0")/lib.sh"
 
-# Debian 12 and 13 both have LLVM 19. Their default versions differ, and so would the results.
-format=clang-format-19 tidy=clang-tidy-19
-# Debian's programs, even where pip or npm has put others first in PATH
-flake8=/usr/bin/flake8 eslint=/usr/bin/eslint
-export NODE_PATH=/usr/share/nodejs
-for tool in $format $tidy $flake8 $eslint; do need "$tool"; done
+# Debian 12 and 13 both have LLVM 22. Their default versions differ, and so would the results.
+format=clang-format-22 tidy=clang-tidy-22
+# Debian's program, even where pip has put another first in PATH
+flake8=/usr/bin/flake8
+for tool in $format $tidy $flake8 node npm; do need "$tool"; done
 
 exempt=tests/check/lint-exempt.txt
 baseline=94e7e1c0
@@ -45,7 +44,7 @@ export tidy config passed settings
 new_files() { files_named "$@" | grep -vxFf <(cut -d ' ' -f 1 $exempt); }
 mapfile -t c < <(new_files '*.c' '*.h' | only_changed .clang-format .clang-tidy)
 mapfile -t python < <(new_files '*.py' | only_changed .flake8)
-mapfile -t javascript < <(new_files '*.js' '*.mjs' | only_changed .eslintrc.json)
+mapfile -t javascript < <(new_files '*.js' '*.mjs' | only_changed eslint.config.mjs)
 
 if [ ${#c[@]} -gt 0 ]; then
 	$format --style="file:$config/.clang-format" --dry-run --Werror "${c[@]}" ||
@@ -57,8 +56,10 @@ if [ ${#python[@]} -gt 0 ]; then
 	$flake8 --config "$config/.flake8" "${python[@]}" >&2 || told=1
 fi
 if [ ${#javascript[@]} -gt 0 ]; then
-	$eslint --no-eslintrc --no-ignore --config "$config/.eslintrc.json" --format unix \
-		--max-warnings 0 "${javascript[@]}" >&2 || told=1
+	export NODE_PATH=$config/build/npm/node_modules
+	"$config/tests/web/install.sh" "$config/build/npm" &&
+		"$NODE_PATH/.bin/eslint" --config "$config/eslint.config.mjs" --max-warnings 0 \
+			"${javascript[@]}" >&2 || told=1
 fi
 echo "lint: checked ${#c[@]} C, ${#python[@]} Python and ${#javascript[@]} JavaScript files;" \
 	"the others are ${SINCE:+unchanged since $SINCE or }listed in $exempt"

@@ -60,7 +60,7 @@ static int visit_copies(const struct event_visitor *to, const struct view *v,
 static int visit_range(const struct event_visitor *to, const struct activity_entry *e,
 		       const struct range *r, struct fault *f)
 {
-	char(*name)[REFERENCE_MAX] = calloc(ASKED_MAX, sizeof *name), *list[ASKED_MAX];
+	char (*name)[REFERENCE_MAX] = calloc(ASKED_MAX, sizeof *name), *list[ASKED_MAX];
 	struct query_request request = { .home = to->home, .list = list };
 	bool is_visited[ASKED_MAX] = { false }; /* An event may be about two devices. */
 	const struct life_line *line;

@@ -40,7 +40,7 @@ const char *const request_text_fields[REQUEST_TEXTS] = {
 
 void request_describe(const struct request *r, bool french, struct buffer *out)
 {
-	const char(*text)[TEXT_MAX + 1] = r->text;
+	const char (*text)[TEXT_MAX + 1] = r->text;
 	write_format(out, _("Request: %s"),
 		     device_type_name(
 			     word_of(&trac__device_type__descriptor, r->first.device_type, false)));

@@ -44,7 +44,7 @@ static int look_up(struct batch *b, struct import_range range, struct query *out
 	const unsigned count = range.end - range.first < LOOKUP_LIST_MAX
 				       ? (unsigned)(range.end - range.first)
 				       : LOOKUP_LIST_MAX;
-	char(*reference)[REFERENCE_MAX] = calloc(count, sizeof *reference);
+	char (*reference)[REFERENCE_MAX] = calloc(count, sizeof *reference);
 	char *list[LOOKUP_LIST_MAX];
 	for (unsigned k = 0; k < count; k++) {
 		member_reference(b->member, b->epoch, range.end - count + k, reference[k]);

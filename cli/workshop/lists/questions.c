@@ -240,7 +240,7 @@ static const char *describe_field(const char *field, const char *ask)
 		return FAULT_WORDS("further devices");
 	if (field && !strcmp(field, "department"))
 		return FAULT_WORDS("where the recipients live");
-	if (field && !strcmp(ask, ASK_RIVAL))
+	if (field && ask && !strcmp(ask, ASK_RIVAL))
 		return FAULT_WORDS("what another column states in other rows");
 	return FAULT_WORDS("what became of the devices");
 }

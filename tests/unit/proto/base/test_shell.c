@@ -25,7 +25,7 @@ static void assert_read_back(const char *word)
 	char read[256] = "";
 	const struct shell_command inner = shell_command("printf %s %s", "[%s]", word);
 	assert_true(text_is_clean(inner.text, strlen(inner.text)));
-	/* NOLINTNEXTLINE(cert-env33-c) */
+	/* NOLINTNEXTLINE(bugprone-command-processor): the shell is what this tests */
 	FILE *shell = popen(shell_command("bash -c %s", inner.text).text, "r");
 	if (!shell)
 		abort();
