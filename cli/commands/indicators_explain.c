@@ -125,13 +125,11 @@ static int list_newest(struct context *c, const Trac__IndicatorRequest *asked, s
 		       struct fault *f)
 {
 	Trac__IndicatorRequest q = *asked;
-	struct civil today;
 	char from[32];
-	civil_from_ms(clock_now_ms(), 0, &today);
+	const unsigned this_month = month_at(clock_now_ms(), 0);
 	q.from = from;
 	for (int months = 2; months <= RECENT_MONTHS_MAX; months *= 4) {
-		const int first = today.year * 12 + today.month - months;
-		snprintf(from, sizeof from, "%04d-%02d", first / 12, first % 12 + 1);
+		month_name(this_month + 1 - (unsigned)months, from);
 		if (asked->to || (asked->from && strcmp(asked->from, from) >= 0))
 			return 0;
 		if (explained_list(c, &q, e, f) < 0)

@@ -10,6 +10,7 @@
 #include "cli/terminal/rows.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/check.h"
 #include "proto/event/keys.h"
@@ -20,7 +21,6 @@
 /* These two limit the table for people. */
 #define LOGS_SHOWN 10
 #define COSIGNERS_SHOWN 3
-#define DAY_MS INT64_C(86400000)
 
 static void add_cosigners(struct rows *r, const struct vouches *v)
 {

@@ -22,6 +22,7 @@
 #include "cli/scan/talk_say.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "proto/calendar/civil.h"
 #include "proto/device/device.h"
 #include "proto/input/value.h"
 
@@ -90,7 +91,6 @@ void scan_print(FILE *out, struct buffer *text)
 #define ACTS_AT_ONCE (2 * OWN_ENTRIES_MAX)
 /* Older events are offered by their device. */
 #define OWN_DAYS_MAX 7
-#define DAY_MS (24 * 60 * 60 * INT64_C(1000))
 
 /* The newest event of ours before that entry, of the device or disk that is asked about, and its
  * device; NULL: there is none. */

@@ -96,8 +96,8 @@ static int write_sum(struct batch *b, const struct grouping *how, unsigned year,
 	const struct counters_source source = { b->txn, b->txn, b->held->registry,
 						.now_ms = clock_now_ms() };
 	const struct indicator_query query = {
-		.cells = { .from_month = (uint16_t)(year * 12),
-			   .to_month = (uint16_t)(year ? year * 12 + 11 : 0) },
+		.cells = { .from_month = (uint16_t)MONTH_NUMBER(year, 1),
+			   .to_month = (uint16_t)(year ? MONTH_NUMBER(year, 12) : 0) },
 		.by_count = how->count, .by = { how->by[0], how->by[1] },
 	};
 	struct evaluation e;

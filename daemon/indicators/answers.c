@@ -7,6 +7,7 @@
 #include "daemon/indicators/internal.h"
 #include "proto/base/array.h"
 #include "proto/calendar/commune.h"
+#include "proto/calendar/month.h"
 #include "proto/publication/publication.h"
 #include "proto/wire/refusals.h"
 #include "proto/wire/unpack.h"
@@ -17,7 +18,7 @@
 
 /* --- what a request about figures asks for, checked --- */
 
-/* Converts "2026-03" to year * 12 + month - 1. 0: absent. Returns -1 if malformed. */
+/* Converts "2026-03" to its number. 0: absent. Returns -1 if malformed. */
 static int read_month(const char *text, const char *what, uint16_t *month, struct fault *f)
 {
 	unsigned year, m;
@@ -29,7 +30,7 @@ static int read_month(const char *text, const char *what, uint16_t *month, struc
 	    || year > 2999 || m < 1 || m > 12)
 		return fault_set(f, FAULT_INPUT, "%s: '%.32s' is not a month. Write it as 2026-03",
 				 what, text);
-	*month = (uint16_t)(year * 12 + m - 1);
+	*month = (uint16_t)MONTH_NUMBER(year, m);
 	return 0;
 }
 
@@ -213,16 +214,14 @@ static void explain_report(void *ctx, const struct contribution *c, struct posit
 /* Returns false if the event cannot count in these months, which saves folding its device. */
 static bool is_in_months(struct txn *t, struct position at, const struct figures_query *q)
 {
-	struct civil day;
 	Trac__Event *e = event_stored(t, at);
 	if (!e)
 		return false;
-	civil_from_ms(e->time_ms, event_zone(e), &day);
+	const uint16_t month = (uint16_t)month_at(e->time_ms, event_zone(e));
 	unpack_free(e);
 	const struct figures_query months = { .from_month = q->from_month,
 					      .to_month = q->to_month };
-	return figures_asked(&months, &(struct contribution){
-					      .month = (uint16_t)(day.year * 12 + day.month - 1) });
+	return figures_asked(&months, &(struct contribution){ .month = month });
 }
 
 static int report_events(struct indicators *self, struct txn *t, const Trac__ExplainRequest *q,
@@ -263,7 +262,7 @@ static int answer_part(struct indicators *self, const Trac__ExplainRequest *q,
 	Trac__ExplainReply e = TRAC__EXPLAIN_REPLY__INIT;
 	privatedb_hold(self->privatedb);
 	int rc = !w.txn || !counted ? -1
-		 : q->n_event       ? report_events(self, w.txn, q, a, today, &sink, f)
+		 : q->n_event ? report_events(self, w.txn, q, a, today, &sink, f)
 			      : figures_counted(counted, &a->cells, a->figure[0], today, PART_MAX,
 						place, &sink, f);
 	privatedb_release(self->privatedb);

@@ -6,10 +6,9 @@
 #include <string.h>
 
 #include "daemon/indicators/internal.h"
+#include "proto/calendar/civil.h"
 #include "proto/wire/unpack.h"
 #include "store/counters/counters.h"
-
-#define DAY_MS INT64_C(86400000)
 
 static void refuse(const struct indicators *self, Trac__Shortfall reason, struct buffer *b)
 {

@@ -69,7 +69,7 @@ void indicators_refuse_without_logs(const struct indicators *self, struct buffer
 
 /* --- totals of households --- */
 
-/* Returns year * 12 + month - 1. */
+/* Returns MONTH_NUMBER(). */
 unsigned indicators_last_due_month(void);
 /* Returns the number of this node's hand-overs that wait for a total. */
 uint64_t indicators_count_waiting(struct indicators *self, struct txn *t);

@@ -27,8 +27,7 @@ struct gathering {
 /* Returns the row of a group such as "2026-03|31". */
 static struct facts_row *row_of(struct gathering *g, const char group[GROUP_NAME_SIZE])
 {
-	const unsigned month =
-		(unsigned)(strtoul(group, NULL, 10) * 12 + strtoul(group + 5, NULL, 10) - 1);
+	const unsigned month = month_read(group);
 	const char *place = group + strlen("2026-03|");
 	char department[4] = "";
 	uint32_t code = 0;
@@ -103,7 +102,7 @@ static int newest_first(const void *left, const void *right)
 static int gather_rows(const struct counters_source *s, const struct published_tables *published,
 		       struct facts_figures *to, struct fault *f)
 {
-	struct gathering g = { .now = month_of(to->made_ms) };
+	struct gathering g = { .now = month_at(to->made_ms, 0) };
 	struct households now = { .count = 0 };
 	int rc = gather(s, &g, f) < 0 ? -1 : years_count(s, &now, f);
 	to->told = (uint16_t)households_last(to->made_ms);
@@ -116,7 +115,7 @@ static int gather_rows(const struct counters_source *s, const struct published_t
 		to->since = (uint16_t)(g.row[FACTS_ROWS_MAX].month / 12 + 1);
 	while (g.count > 0
 	       && (g.row[g.count - 1].month < FIRST_MONTH
-		   || g.row[g.count - 1].month < to->since * 12))
+		   || g.row[g.count - 1].month < MONTH_NUMBER(to->since, 1)))
 		g.count--;
 	to->omits_devices = g.large > 0;
 	to->row = g.row;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "daemon/indicators/internal.h"
+#include "proto/calendar/month.h"
 #include "proto/wire/unpack.h"
 #include "store/log/entries.h"
 
@@ -17,7 +18,7 @@ struct series {
 
 static struct series rest_of(unsigned year)
 {
-	return (struct series){ year * 12 + 11, true };
+	return (struct series){ MONTH_NUMBER(year, 12), true };
 }
 
 /* Only this node can make these ids. The totals of a series have the numbers 0, 1, 2 and so on. */
@@ -152,7 +153,8 @@ static void read_rest(struct indicators *self, struct txn *t, struct year_totals
 
 void sent_read_year(struct indicators *self, struct txn *t, unsigned year, struct year_totals *y)
 {
-	const unsigned january = year * 12, first_undue = indicators_last_due_month() + 1;
+	const unsigned january = MONTH_NUMBER(year, 1),
+		       first_undue = indicators_last_due_month() + 1;
 	*y = (struct year_totals){ .year = year, .breakdown.whole_year = true };
 	if (first_undue > january)
 		y->plan.due = first_undue - january < 12 ? first_undue - january : 12;
@@ -275,7 +277,7 @@ static int pack_entries(struct sending *s, struct series series, unsigned months
 	s->total.placed = sent_assumes_department(s->indicators, t, series.month);
 	int rc = series.is_rest ? withdraw_series(s, t, series, f) : 0;
 	for (unsigned i = 0; rc == 0 && i < 12; i++) {
-		const unsigned month = s->year->year * 12 + i;
+		const unsigned month = MONTH_NUMBER(s->year->year, 1) + i;
 		if (!(months >> i & 1))
 			continue;
 		add_month(s, month);
@@ -324,7 +326,7 @@ int sent_write(struct indicators *self, const struct year_totals *y, const struc
 	       struct fault *f)
 {
 	for (unsigned i = 0; i < 12; i++) {
-		const struct series month = { y->year * 12 + i, false };
+		const struct series month = { MONTH_NUMBER(y->year, 1) + i, false };
 		if (plan->alone >> i & 1 && send_total(self, y, month, 1u << i, false, f) < 0)
 			return -1;
 	}

@@ -12,6 +12,7 @@
 #include "daemon/indicators/internal.h"
 #include "proto/base/array.h"
 #include "proto/base/hashtable.h"
+#include "proto/calendar/month.h"
 #include "proto/event/event.h"
 #include "proto/input/input.h"
 #include "proto/publication/publication.h"
@@ -444,12 +445,12 @@ static void count_workshops(struct reporting *r, const struct evaluation *e,
 	}
 }
 
-static bool month_read(const char *text, uint16_t *out)
+static bool parse_month(const char *text, uint16_t *out)
 {
 	unsigned year, month;
 	if (sscanf(text, "%4u-%2u", &year, &month) != 2 || year > 2999 || month < 1 || month > 12)
 		return false;
-	*out = (uint16_t)(year * 12 + month - 1);
+	*out = (uint16_t)MONTH_NUMBER(year, month);
 	return true;
 }
 
@@ -458,7 +459,7 @@ static int ask_reporting(struct indicator_task *task, const char *from, const ch
 			 struct fault *f)
 {
 	struct indicator_query *q = &task->query;
-	if (!month_read(from, &q->cells.from_month) || !month_read(to, &q->cells.to_month))
+	if (!parse_month(from, &q->cells.from_month) || !parse_month(to, &q->cells.to_month))
 		return fault_set(f, FAULT_INPUT,
 				 "the first and last month of the requested period "
 				 "must be written as YYYY-MM, for example 2026-03");
@@ -593,8 +594,7 @@ static void cell_add(struct device *d, const struct past_cell *c)
 	uint64_t measure[MEASURE_COUNT] = { 0 };
 	char month[8];
 	measure_cell(&c->cell, -1, measure);
-	snprintf(month, sizeof month, "%04u-%02u", c->cell.month / 12u % 10000,
-		 c->cell.month % 12u + 1);
+	month_name(c->cell.month, month);
 	for (const struct figure *g = figures; g->id; g++) {
 		const int64_t by = (int64_t)measure[g->numerator];
 		if (g->unit == UNIT_COUNT && !g->denominator && !g->target && by)

@@ -13,12 +13,13 @@
 #include "daemon/common/log.h"
 #include "daemon/indicators/internal.h"
 #include "proto/base/keyed_hash.h"
+#include "proto/calendar/civil.h"
+#include "proto/calendar/month.h"
 #include "proto/wire/unpack.h"
 #include "store/log/emptied.h"
 #include "store/log/entries.h"
 #include "store/private/facts.h"
 
-#define DAY_MS INT64_C(86400000)
 #define STEP_MS 8
 /* Listing so many rows takes about a millisecond. */
 #define LIST_ROWS 1024
@@ -157,7 +158,7 @@ static int plan_year(struct indicators *self, struct txn *t, struct round *r, st
 	if (y->plan.due == 12 && (plan.alone || plan.sends_rest))
 		r->months = ALL_MONTHS;
 	for (unsigned i = 0; i < 12; i++) {
-		const int month = (int)(r->year * 12 + i);
+		const int month = (int)(MONTH_NUMBER(r->year, 1) + i);
 		if (!(r->months >> i & 1))
 			continue;
 		y->plan.month[i].renewed = 0;
@@ -193,7 +194,7 @@ static int send_year(struct indicators *self, struct round *r, struct fault *f)
 static void begin_year(struct indicators *self, struct round *r, unsigned year)
 {
 	r->year = year;
-	if (totals_are_needed(self) && year <= report_month_at(clock_wall_ms()) / 12)
+	if (totals_are_needed(self) && year <= month_at(clock_wall_ms(), 0) / 12)
 		begin_phase(r, PHASE_PLAN);
 	else
 		begin_phase(r, r->kind == ROUND_DUE ? PHASE_SWEEP : PHASE_END);

@@ -12,6 +12,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/notify.h"
 #include "daemon/ledger/internal.h"
+#include "proto/calendar/civil.h"
 #include "store/files/folder.h"
 #include "store/files/room.h"
 #include "store/upkeep/repair.h"
@@ -22,7 +23,6 @@
  */
 
 #define MIB (UINT64_C(1) << 20)
-#define DAY_MS (24 * 3600000)
 
 static bool read_facts(const struct ledger *self, struct room_facts *r)
 {

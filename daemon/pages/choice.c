@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "daemon/pages/places.h"
+#include "proto/calendar/month.h"
 
 /* --- language --- */
 
@@ -55,7 +56,7 @@ static unsigned read_months(const char *value, size_t size, unsigned *first)
 			    quarter ? digits(value + 6, 1) * 3 - 2 : 1;
 	if (year < FIRST_MONTH / 12 || at < 1 || at > 12)
 		return 0;
-	*first = year * 12 + at - 1;
+	*first = MONTH_NUMBER(year, at);
 	return month ? 1 : quarter ? 3 : 12;
 }
 

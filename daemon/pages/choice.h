@@ -6,9 +6,10 @@
 #define TRAC_PAGES_CHOICE_H
 
 #include "proto/base/fault.h"
+#include "proto/calendar/month.h"
 
 /* The first month of the programme France Numérique Ensemble: no page shows an earlier one. */
-#define FIRST_MONTH (2023 * 12)
+#define FIRST_MONTH MONTH_NUMBER(2023, 1)
 
 #define PERIOD_SIZE 15
 
@@ -17,7 +18,7 @@ struct choice {
 	char lang[3];                  /* as the address names it; "": it does not */
 	/* "2026", "2026-T1", "2026-03", "2026-10/2027-02", "2026-10/"; "": since 2023 */
 	char period[PERIOD_SIZE + 1];
-	unsigned from, to;             /* its months, as year * 12 + month - 1; 0: no end */
+	unsigned from, to;             /* its months, as MONTH_NUMBER(); 0: no end */
 	char department[4];            /* "": all; "R76": those of a region */
 	bool is_default;               /* the address names neither, so the dashboard chooses */
 };

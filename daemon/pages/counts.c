@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/calendar/month.h"
+
 const char *told_text(const struct page *p, const struct told *t, char out[NUMBER_ROOM])
 {
 	char number[NUMBER_ROOM];
@@ -67,7 +69,7 @@ bool counts_is_silent(const struct facts_figures *g, const struct choice *c,
 
 static void set_period(const struct facts_figures *g, const struct choice *c, struct counts *out)
 {
-	out->now = month_of(g->made_ms);
+	out->now = month_at(g->made_ms, 0);
 	out->first = c->from ? c->from : FIRST_MONTH;
 	const unsigned last = c->to ? least(c->to, out->now) : out->now;
 	out->months = last < out->first ? 0 : least(last - out->first + 1, COUNTED_MONTHS_MAX);
@@ -121,8 +123,9 @@ static void qualify_all(const struct facts_figures *g, const char *where, struct
 	for (unsigned i = 0; i < out->months; i++)
 		qualify_sums(g, &out->month[i], first + i, first + i, where, false);
 	for (unsigned year = first / 12; year <= last / 12; year++)
-		qualify_sums(g, &out->year[year - first / 12], year * 12, year * 12 + 11, where,
-			     has_year(g, year * 12, year * 12 + 11));
+		qualify_sums(g, &out->year[year - first / 12], MONTH_NUMBER(year, 1),
+			     MONTH_NUMBER(year, 12), where,
+			     has_year(g, MONTH_NUMBER(year, 1), MONTH_NUMBER(year, 12)));
 	for (unsigned i = 0; i < places_number(); i++)
 		qualify_sums(g, &out->place[i], first, last, place_at(i).code, is_published);
 }

@@ -11,6 +11,7 @@
 
 #include "daemon/pages/assets.h"
 #include "daemon/pages/directory.h"
+#include "proto/calendar/month.h"
 
 /* The goal of France Numérique Ensemble from 2023 to 2027: doc/indicators.md. */
 #define GOAL 2000000
@@ -41,7 +42,7 @@ static void default_territory(const struct facts_figures *g, char out[4])
 /* The months of a year that are over, which can be compared with the same months a year earlier. */
 static void choose_year(const struct facts_figures *g, unsigned year, struct choice *c)
 {
-	c->from = year * 12;
+	c->from = MONTH_NUMBER(year, 1);
 	c->to = g->told / 12 == year ? g->told : c->from + 11;
 	if (c->to % 12 == 11)
 		snprintf(c->period, sizeof c->period, "%u", year % 10000);
@@ -270,7 +271,7 @@ static void write_last_year(const struct dashboard *d, unsigned year)
 	struct counts *n = malloc(sizeof *n);
 	struct choice whole = d->choice;
 	char text[NUMBER_ROOM];
-	whole.from = year * 12;
+	whole.from = MONTH_NUMBER(year, 1);
 	whole.to = whole.from + 11;
 	counts_make(d->facts, &whole, n);
 	html_write(p, say(p, " <small>Année %u\u00a0: %s</small>", " <small>Year %u: %s</small>"),
@@ -284,12 +285,12 @@ static void write_publication(const struct dashboard *d)
 {
 	const struct page *p = d->page;
 	const unsigned year = (d->counts.first + d->counts.months - 1) / 12;
-	const unsigned published = counts_last_year(d->facts, year * 12 + 11);
+	const unsigned published = counts_last_year(d->facts, MONTH_NUMBER(year, 12));
 	if (published && d->counts.chosen.of[FACTS_GIVEN].never)
 		write_last_year(d, published);
 	if (published == year)
 		return;
-	if (year * 12 + 11 > d->facts->told)
+	if (MONTH_NUMBER(year, 12) > d->facts->told)
 		html_write(p,
 			   say(p,
 			       " <small>Année %u\u00a0: publié à partir du 10 janvier %u</small>",

@@ -22,7 +22,7 @@ struct chart {
 };
 
 /* NULL: the month has not begun, or is earlier than all counts. */
-static const struct sums *month_at(const struct chart *c, unsigned month)
+static const struct sums *sums_at(const struct chart *c, unsigned month)
 {
 	const unsigned i = month - c->counts.first;
 	return i < c->counts.months ? &c->counts.month[i] : NULL;
@@ -31,7 +31,7 @@ static const struct sums *month_at(const struct chart *c, unsigned month)
 /* The devices given in a month; NULL: their number is not known. */
 static const struct told *given_in(const struct chart *c, unsigned month)
 {
-	const struct sums *s = month_at(c, month);
+	const struct sums *s = sums_at(c, month);
 	return s && told_has_number(&s->of[FACTS_OUT]) ? &s->of[FACTS_OUT] : NULL;
 }
 
@@ -222,14 +222,14 @@ static void write_months(const struct chart *c)
 	if (c->has_past)
 		write_table_column(p, say(p, "Remis un an plus tôt", "Given a year earlier"));
 	write_table_body(p);
-	for (unsigned month = c->first; month_at(c, month); month++) {
+	for (unsigned month = c->first; sums_at(c, month); month++) {
 		html_write(p, "<tr><th scope=\"row\">%s%s</th>", html_month(p, month, name),
 			   month == c->counts.now ? say(p, " (en cours)", " (so far)") : "");
-		write_table_cell(p, &month_at(c, month)->of[FACTS_OUT]);
-		write_table_cell(p, &month_at(c, month)->of[FACTS_MADE]);
-		write_table_cell(p, &month_at(c, month)->of[FACTS_COLLECTED]);
+		write_table_cell(p, &sums_at(c, month)->of[FACTS_OUT]);
+		write_table_cell(p, &sums_at(c, month)->of[FACTS_MADE]);
+		write_table_cell(p, &sums_at(c, month)->of[FACTS_COLLECTED]);
 		if (c->has_past)
-			write_table_cell(p, &month_at(c, month - 12)->of[FACTS_OUT]);
+			write_table_cell(p, &sums_at(c, month - 12)->of[FACTS_OUT]);
 		html_write(p, "</tr>\n");
 	}
 	html_write(p, "</tbody></table></div>\n");

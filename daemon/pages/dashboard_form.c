@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "daemon/pages/dashboard.h"
+#include "proto/calendar/month.h"
 
 static void write_option(const struct page *p, const char *value, const char *chosen,
 			 const char *text)
@@ -21,11 +22,13 @@ static void write_year(const struct page *p, const struct choice *c, unsigned ye
 	write_option(p, value, c->period, text);
 	for (unsigned quarter = 0; quarter <= last / 3; quarter++) {
 		snprintf(value, sizeof value, "%04u-T%u", year % 10000, quarter % 4 + 1);
-		write_option(p, value, c->period, html_quarter(p, year * 12 + quarter * 3, text));
+		write_option(p, value, c->period,
+			     html_quarter(p, MONTH_NUMBER(year, 1 + quarter * 3), text));
 	}
 	for (unsigned month = 0; month <= last; month++) {
 		snprintf(value, sizeof value, "%04u-%02u", year % 10000, month % 12 + 1);
-		write_option(p, value, c->period, html_month(p, year * 12 + month, text));
+		write_option(p, value, c->period,
+			     html_month(p, MONTH_NUMBER(year, 1 + month), text));
 	}
 	html_write(p, "</optgroup>\n");
 }

@@ -6,6 +6,7 @@
 
 #include "daemon/pages/assets.h"
 #include "daemon/pages/pages.h"
+#include "proto/calendar/month.h"
 #include "proto/publication/publication.h"
 
 #define LICENCE "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"
@@ -15,7 +16,7 @@ static const char *month_said(const struct page *p, const char *iso, char out[NU
 {
 	unsigned year = 0, month = 1;
 	sscanf(iso, "%4u-%2u", &year, &month);
-	return html_month(p, year * 12 + month - 1, out);
+	return html_month(p, MONTH_NUMBER(year, month), out);
 }
 
 struct file {

@@ -7,6 +7,7 @@
 
 #include "daemon/pages/assets.h"
 #include "daemon/pages/pages.h"
+#include "proto/calendar/month.h"
 
 /* --- words for the numbers of event.proto, in their order --- */
 
@@ -111,7 +112,7 @@ static void write_explanation(const struct page *p, const struct facts_device *d
 	} else if (d->stage == STAGE_GIVEN && d->refurbished_ms) {
 		html_write(p, "<br>%s %s", is_refurbished(d) ? say(p, "Reconditionné en", "Refurbished in") :
 			   say(p, "L'atelier l'a déclaré reconditionné en", "The workshop declared it refurbished in"),
-			   html_month(p, month_of(d->refurbished_ms), time));
+			   html_month(p, month_at(d->refurbished_ms, 0), time));
 		html_write(p, "%s", *d->department ? ", " : "");
 		html_text(p, place_title(d->department, place));
 		html_write(p, ".");
@@ -246,8 +247,8 @@ static void write_warranty(const struct page *p, const struct facts_device *d)
 	char title[100], day[NUMBER_ROOM];
 	if (d->stage != STAGE_GIVEN || !d->given_ms)
 		return;
-	const int64_t end_ms = day_after(d->given_ms, d->warranty_months);
-	const int64_t legal_ms = day_after(d->given_ms, 24);
+	const int64_t end_ms = month_add_ms(d->given_ms, 0, d->warranty_months);
+	const int64_t legal_ms = month_add_ms(d->given_ms, 0, 24);
 	const bool runs = d->warranty_months && !is_past(d, end_ms);
 	snprintf(title, sizeof title, runs ? say(p, "Garanti jusqu'au %s", "Under warranty until %s") :
 		 d->warranty_months ? say(p, "Garantie de l'atelier terminée", "Workshop warranty ended") :

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "daemon/pages/dashboard.h"
+#include "proto/calendar/month.h"
 
 /* What a file is made from. */
 struct download {
@@ -23,7 +24,7 @@ static void each_month(const struct download *d, write_row *write)
 	char key[8];
 	for (unsigned i = 0; i < d->n->months; i++) {
 		const unsigned month = d->n->first + i;
-		snprintf(key, sizeof key, "%04u-%02u", month / 12 % 10000, month % 12 + 1);
+		month_name(month, key);
 		write(d, key, NULL, &d->n->month[i], i == 0);
 	}
 }
@@ -33,7 +34,7 @@ static void each_year(const struct download *d, write_row *write)
 {
 	const unsigned first = d->n->first / 12, end = d->n->first + d->n->months;
 	char key[8];
-	for (unsigned year = first; d->n->months && year * 12 < end; year++) {
+	for (unsigned year = first; d->n->months && MONTH_NUMBER(year, 1) < end; year++) {
 		snprintf(key, sizeof key, "%04u", year % 10000);
 		write(d, key, NULL, &d->n->year[year - first], year == first);
 	}

@@ -71,7 +71,7 @@ void facts_figures_write(const struct facts_figures *g, struct buffer *out)
 		write_u64(out, (uint64_t)g->workshop[i].last_ms);
 		write_text(out, g->workshop[i].title);
 	}
-	backlog_write(&g->backlog, month_of(g->made_ms), out);
+	backlog_write(&g->backlog, month_at(g->made_ms, 0), out);
 }
 
 void facts_figures_clear(struct facts_figures *g)

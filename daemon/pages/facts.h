@@ -41,7 +41,7 @@ enum facts_number {
 /* The devices of the workshops of one département in one month, or the published low-income counts
  * of a year (proto/publication/publication.h). All numbers are 0 without a row. */
 struct facts_row {
-	uint16_t month;                /* year * 12 + month - 1; January for a year */
+	uint16_t month;                /* MONTH_NUMBER(); January for a year */
 	bool is_year;
 	char place[4];                 /* "31"; "": not known; of households also "R76" and "FR" */
 	uint32_t number[FACTS_NUMBERS];

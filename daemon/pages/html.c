@@ -7,8 +7,8 @@
 
 #include "daemon/pages/assets.h"
 #include "daemon/pages/pages.h"
+#include "proto/calendar/civil.h"
 
-#define DAY_MS (INT64_C(24) * 3600 * 1000)
 #define NO_BREAK "\u00a0"
 
 const char *say(const struct page *p, const char *french, const char *english)
@@ -162,28 +162,11 @@ static const char *const months_en[] = {
 	"October", "November", "December",
 };
 
-struct day {
-	unsigned year, month, day;     /* month: 0 to 11 */
-};
-
-/* From days since 1970, by the calendar that begins its years in March. */
-static struct day day_of(int64_t ms)
+static struct civil day_of(int64_t ms)
 {
-	const int64_t days = (ms < 0 ? 0 : ms / DAY_MS) + 719468;
-	const unsigned in_era = (unsigned)(days % 146097);
-	const unsigned year = (in_era - in_era / 1460 + in_era / 36524 - in_era / 146096) / 365;
-	const unsigned in_year = in_era - (365 * year + year / 4 - year / 100);
-	const unsigned month = (5 * in_year + 2) / 153;
-	return (struct day){
-		(unsigned)(days / 146097) * 400 + year + (month >= 10), (month + 2) % 12,
-		in_year - (153 * month + 2) / 5 + 1,
-	};
-}
-
-unsigned month_of(int64_t ms)
-{
-	const struct day d = day_of(ms);
-	return d.year * 12 + d.month;
+	struct civil day;
+	civil_from_ms(ms < 0 ? 0 : ms, 0, &day);
+	return day;
 }
 
 const char *html_month_name(const struct page *p, unsigned month)
@@ -209,9 +192,9 @@ const char *html_month(const struct page *p, unsigned month, char out[NUMBER_ROO
 
 const char *html_day_short(const struct page *p, int64_t ms, char out[NUMBER_ROOM])
 {
-	const struct day d = day_of(ms);
-	snprintf(out, NUMBER_ROOM, "%u%s" NO_BREAK "%s %u", d.day, p->french && d.day == 1 ? "er" : "",
-		 html_month_short(p, d.month), d.year);
+	const struct civil d = day_of(ms);
+	snprintf(out, NUMBER_ROOM, "%d%s" NO_BREAK "%s %d", d.day, p->french && d.day == 1 ? "er" : "",
+		 html_month_short(p, month_at(ms, 0)), d.year);
 	return out;
 }
 
@@ -228,32 +211,17 @@ const char *html_quarter(const struct page *p, unsigned month, char out[NUMBER_R
 
 const char *html_day(const struct page *p, int64_t ms, char out[NUMBER_ROOM])
 {
-	const struct day d = day_of(ms);
+	const struct civil d = day_of(ms);
 	const char *first = p->french && d.day == 1 ? "er" : "";
-	snprintf(out, NUMBER_ROOM, "%u%s %s %u", d.day, first,
-		 (p->french ? months_fr : months_en)[d.month], d.year);
+	snprintf(out, NUMBER_ROOM, "%d%s %s %d", d.day, first,
+		 (p->french ? months_fr : months_en)[d.month - 1], d.year);
 	return out;
-}
-
-int64_t day_after(int64_t ms, unsigned months)
-{
-	static const uint8_t days[] = { 31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31 };
-	const struct day from = day_of(ms);
-	const unsigned month = from.year * 12 + from.month + months, year = month / 12;
-	const bool leaps = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-	const unsigned last = days[month % 12] + (month % 12 == 1 && leaps);
-	/* no month has fewer than 28 days */
-	for (ms += (int64_t)months * 28 * DAY_MS; month_of(ms) < month; ms += DAY_MS)
-		;
-	while (day_of(ms).day < (from.day < last ? from.day : last))
-		ms += DAY_MS;
-	return ms;
 }
 
 const char *html_iso_day(int64_t ms, char out[NUMBER_ROOM])
 {
-	const struct day d = day_of(ms);
-	snprintf(out, NUMBER_ROOM, "%04u-%02u-%02u", d.year, d.month + 1, d.day);
+	const struct civil d = day_of(ms);
+	snprintf(out, NUMBER_ROOM, "%04d-%02d-%02d", d.year, d.month, d.day);
 	return out;
 }
 

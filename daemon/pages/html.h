@@ -9,6 +9,7 @@
 
 #include "proto/base/bytes.h"
 #include "proto/base/limits.h"
+#include "proto/calendar/month.h"
 
 /* The largest page: the map and two tables take 150 KiB. */
 #define PAGE_BYTES_MAX (1024 * 1024)
@@ -50,11 +51,9 @@ const char *html_percent(const struct page *p, uint64_t part, uint64_t whole,
 			 char out[NUMBER_ROOM]);
 /* "13 mars 2026", of a civil time */
 const char *html_day(const struct page *p, int64_t ms, char out[NUMBER_ROOM]);
-/* The same day so many months later; a day that the month lacks becomes its last. */
-int64_t day_after(int64_t ms, unsigned months);
 /* "2026-03-13", of a civil time */
 const char *html_iso_day(int64_t ms, char out[NUMBER_ROOM]);
-/* "mars 2026"; month: year * 12 + month - 1 */
+/* "mars 2026"; month: MONTH_NUMBER() */
 const char *html_month(const struct page *p, unsigned month, char out[NUMBER_ROOM]);
 /* "septembre", "sept." */
 const char *html_month_name(const struct page *p, unsigned month);
@@ -63,7 +62,6 @@ const char *html_month_short(const struct page *p, unsigned month);
 const char *html_day_short(const struct page *p, int64_t ms, char out[NUMBER_ROOM]);
 /* "1er trimestre 2026"; month: the first of it */
 const char *html_quarter(const struct page *p, unsigned month, char out[NUMBER_ROOM]);
-unsigned month_of(int64_t ms);
 
 /* The entries of the menu. */
 enum page_tab { TAB_FIGURES, TAB_WORKSHOPS, TAB_DEVICE, TAB_VERIFY, TAB_DATA, TAB_NONE };

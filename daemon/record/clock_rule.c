@@ -3,8 +3,9 @@
 
 #include <stdlib.h>
 
+#include "proto/calendar/civil.h"
+
 #define MINUTE_MS INT64_C(60000)
-#define DAY_MS (1440 * MINUTE_MS)
 /* Two clocks agree within this time. A clock set to local time instead of UTC, as by another
  * operating system, is off by an hour. A clock that nobody sets drifts by some minutes a year. */
 #define AGREE_MS (30 * MINUTE_MS)

@@ -11,13 +11,13 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/server/internal.h"
+#include "proto/calendar/civil.h"
 #include "store/derived/derived.h"
 #include "store/files/recovery.h"
 #include "store/home/saved.h"
 #include "store/home/sql_state.h"
 
 #define HOUR_MS (3600000)
-#define DAY_MS (24 * INT64_C(3600000))
 /* One is made each night: after two days something hinders it. */
 #define NIGHTLY_OLD_DAYS 2
 /* People carry copies to another disk by hand. */

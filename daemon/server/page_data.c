@@ -129,7 +129,7 @@ static void describe_workshop(const struct server *self, struct txn *t, const st
 	commune_department(e->commune, e->department);
 	e->is_active = last_ms > now_ms - FACTS_SILENT_MS;
 	if (last_ms > 0)
-		e->last_month = (uint16_t)month_of(last_ms < now_ms ? last_ms : now_ms);
+		e->last_month = (uint16_t)month_at(last_ms < now_ms ? last_ms : now_ms, 0);
 	if (l) {
 		snprintf(e->contact, sizeof e->contact, "%s", l->contact);
 		snprintf(e->hours, sizeof e->hours, "%s", l->hours);

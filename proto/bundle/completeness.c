@@ -7,9 +7,8 @@
 #include <string.h>
 
 #include "proto/base/array.h"
+#include "proto/calendar/civil.h"
 #include "proto/members/standalone.h"
-
-#define DAY_MS INT64_C(86400000)
 
 /* Returns the member whose valid signature the attestation has, or NULL. */
 static const struct member *find_signer(const struct attestation *a, const struct registry *r)

@@ -8,7 +8,6 @@
 #include <assert.h>
 #include <string.h>
 
-#define DAY_MS 86400000
 #define ZONE_MAX 840
 #define FIRST_MS (-62167219200000)      /* 0000-01-01 UTC */
 #define LAST_MS 253402300799999         /* 9999-12-31 UTC */
@@ -20,7 +19,7 @@ static bool is_leap(int year)
 	return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
 }
 
-static int month_days(int year, int month)
+int civil_month_days(int year, int month)
 {
 	static const int days[12] = { 31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31 };
 	return days[month - 1] + (month == 2 && is_leap(year));
@@ -155,7 +154,7 @@ int civil_parse(const char *text, int default_zone, struct civil *out)
 	at = take_digits(at, 2, &out->day);
 	if (!at || out->month < 1 || out->month > 12)
 		return -1;
-	if (out->day < 1 || out->day > month_days(out->year, out->month))
+	if (out->day < 1 || out->day > civil_month_days(out->year, out->month))
 		return -1;
 	if (*at == '\0') {
 		out->hour = 12;

@@ -2,6 +2,7 @@
  * was handed over. */
 #include <string.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/counting/internal.h"
 #include "proto/device/device.h"
@@ -9,7 +10,6 @@
 #include "proto/redaction/leaves.h"
 #include "proto/verdict/verdict.h"
 
-#define DAY_MS INT64_C(86400000)
 /* Returns to after-sales are counted for as long. */
 #define AFTER_SALES_MS (365 * DAY_MS)
 

@@ -7,6 +7,7 @@
 #include "proto/base/character.h"
 #include "proto/base/hashtable.h"
 #include "proto/calendar/commune.h"
+#include "proto/calendar/month.h"
 #include "proto/counting/internal.h"
 #include "proto/ident/fold.h"
 
@@ -93,7 +94,7 @@ uint16_t counting_month(const Trac__Event *e)
 	/* the field has room for 5,461 years; events with a later date are invalid and marked as
 	 * suspect */
 	int year = civil.year < 5460 ? civil.year : 5460;
-	return (uint16_t)(year * 12 + civil.month - 1);
+	return (uint16_t)MONTH_NUMBER(year, civil.month);
 }
 
 struct contribution counting_make(const struct counting *w, enum counter counter,

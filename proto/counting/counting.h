@@ -11,6 +11,7 @@
 #ifndef TRAC_PROTO_COUNTING_H
 #define TRAC_PROTO_COUNTING_H
 
+#include "proto/calendar/month.h"
 #include "proto/counting/totals_plan.h"
 #include "proto/device/device.h"
 
@@ -154,7 +155,7 @@ void agreement_key(const char *name, char out[AGREEMENT_KEY_MAX + 1]);
 struct contribution {
 	uint8_t counter;
 	uint8_t device_type; /* 0: no device, or unknown type */
-	uint16_t month;      /* year * 12 + month - 1, in the time zone of the workshop */
+	uint16_t month;      /* MONTH_NUMBER(), in the time zone of the workshop */
 	uint16_t detail;
 	uint8_t donor_type;  /* of the cycle; 0: not recorded, or no device */
 	uint8_t public;      /* for whom it was made available; 0: not recorded, or it was not */
@@ -241,8 +242,8 @@ enum measure {
 /* clang-format on */
 
 /* The period of the programme's national goal, from January 2023 to December 2027. */
-#define FNE_FIRST_MONTH (2023 * 12)
-#define FNE_LAST_MONTH (2027 * 12 + 11)
+#define FNE_FIRST_MONTH MONTH_NUMBER(2023, 1)
+#define FNE_LAST_MONTH MONTH_NUMBER(2027, 12)
 
 /* The source of the factors of conf/data/law.tsv. */
 #define CARBON_SOURCE \

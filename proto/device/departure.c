@@ -3,10 +3,10 @@
 
 #include <string.h>
 
+#include "proto/calendar/civil.h"
+#include "proto/calendar/month.h"
 #include "proto/event/event.h"
 #include "proto/event/keys.h"
-
-#define DAY_MS INT64_C(86400000)
 
 /* Returns true if the event is a departure, and has taken effect. */
 static bool is_departure(const struct life_line *line)
@@ -212,24 +212,4 @@ unsigned warranty_months(const struct life *l, unsigned cycle)
 			return e->made_available->warranty_months;
 	}
 	return 0;
-}
-
-/* Returns noon of the first day of the month that is `months` after that of `from`. */
-static int64_t month_start_ms(const struct civil *from, unsigned months)
-{
-	const int month = from->month - 1 + (int)(months % 12);
-	return civil_to_ms(&(struct civil){ .year = from->year + (int)(months / 12) + month / 12,
-					    .month = month % 12 + 1,
-					    .day = 1,
-					    .hour = 12,
-					    .zone_minutes = from->zone_minutes });
-}
-
-int64_t warranty_end_ms(int64_t from_ms, int zone_minutes, unsigned months)
-{
-	struct civil from;
-	civil_from_ms(from_ms, zone_minutes, &from);
-	const int64_t same_day = month_start_ms(&from, months) + (from.day - 1) * DAY_MS;
-	const int64_t last_day = month_start_ms(&from, months + 1) - DAY_MS;
-	return same_day < last_day ? same_day : last_day;
 }

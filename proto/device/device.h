@@ -289,8 +289,6 @@ bool cycle_is_sent_back(const struct life *l, unsigned cycle);
 /* Returns the months of warranty that a declaration or a hand-over stated last in the cycle, or 0.
  * The warranty runs from life_hand_over(), and a repair does not renew it. */
 unsigned warranty_months(const struct life *l, unsigned cycle);
-/* Returns noon of the last day of a warranty that begins at that time. */
-int64_t warranty_end_ms(int64_t from_ms, int zone_minutes, unsigned months);
 
 /* --- Devices that need attention (watch.c) --- */
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/event/id.h"
@@ -14,7 +15,6 @@
 #include "proto/history/passes.h"
 
 #define MINUTE_MS INT64_C(60000)
-#define DAY_MS INT64_C(86400000)
 /* An event moves past at most this many events of its device, which bounds the time of a fold. */
 #define WINDOW 64
 /* An event that is dated within this time of its recording was recorded as it happened. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "proto/base/array.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/counting/counting.h"
 #include "proto/event/event.h"
@@ -14,7 +15,6 @@
 /* A summary shares one message with the rows of the public pages. A longer one omits the
  * destinations, which only makes lower bounds lower. */
 #define SUMMARY_ITEMS_MAX 1000
-#define DAY_MS INT64_C(86400000)
 
 void backlog_clear(struct backlog *b)
 {
@@ -30,23 +30,14 @@ static uint64_t least(uint64_t a, uint64_t b)
 
 /* --- the calendar of reports --- */
 
-unsigned report_month_at(int64_t time_ms)
-{
-	struct civil day;
-	civil_from_ms(time_ms, 0, &day);
-	return (unsigned)(day.year * 12 + day.month - 1);
-}
-
 unsigned report_last_due_month(int64_t now_ms)
 {
-	return report_month_at(now_ms - (REPORT_DAY - 1) * DAY_MS) - 1;
+	return month_at(now_ms - (REPORT_DAY - 1) * DAY_MS, 0) - 1;
 }
 
 int64_t report_due_ms(unsigned month)
 {
-	const int next = (int)month + 1;
-	const struct civil day = { .year = next / 12, .month = next % 12 + 1, .day = REPORT_DAY };
-	return civil_to_ms(&day);
+	return month_start_ms(month + 1) + (REPORT_DAY - 1) * DAY_MS;
 }
 
 /* --- building --- */
@@ -123,7 +114,8 @@ static void add_to_month(struct backlog_item *to, const struct contribution *cel
 	} else {
 		to->covered += cell->number;
 		to->counts.summed += cell->number;
-		to->total_month = (uint16_t)(to->month / 12 * 12 + cell->detail - COVERAGE_TOTAL);
+		to->total_month = (uint16_t)MONTH_NUMBER(to->month / 12,
+							 1 + cell->detail - COVERAGE_TOTAL);
 	}
 }
 
@@ -152,9 +144,9 @@ void backlog_add_silence(struct backlog *b, const char *structure, const char *d
 			 int64_t last_ms, int64_t reported_ms)
 {
 	struct backlog_item key = { .counts.is_silent = true };
-	const unsigned month = report_month_at(last_ms);
+	const unsigned month = month_at(last_ms, 0);
 	/* The rest of that month may be missing too, unless the log continues beyond it. */
-	key.month = (uint16_t)(month + (report_month_at(reported_ms) > month));
+	key.month = (uint16_t)(month + (month_at(reported_ms, 0) > month));
 	memcpy(key.department, department, strnlen(department, sizeof key.department - 1));
 	memcpy(key.structure, structure, strnlen(structure, sizeof key.structure - 1));
 	find_or_add(b, &key);
@@ -249,7 +241,7 @@ int64_t backlog_due_ms(const struct backlog *b, const struct backlog_scope *scop
 		    || !is_selected(at, scope))
 			continue;
 		const bool goes_alone = !at->covered && at->counts.kept >= TOTAL_HAND_OVERS_MIN;
-		const unsigned month = goes_alone ? at->month : at->month / 12 * 12 + 11u;
+		const unsigned month = goes_alone ? at->month : MONTH_NUMBER(at->month / 12u, 12);
 		if (month <= report_last_due_month(now_ms))
 			return 0;
 		last = month > last ? month : last;

@@ -2,9 +2,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/indicators/internal.h"
-
-#define DAY_MS INT64_C(86400000)
 
 static bool is_asked(const struct evaluation *e, const struct figure *g)
 {

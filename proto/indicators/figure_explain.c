@@ -1,10 +1,9 @@
 /* Which of the contributions a figure counts. */
+#include "proto/calendar/civil.h"
 #include "proto/counting/counting.h"
 #include "proto/event/event.h"
 #include "proto/indicators/indicators.h"
 #include "proto/indicators/internal.h"
-
-#define DAY_MS (24 * 3600 * 1000)
 
 unsigned stock_days(const struct contribution *c, int64_t today)
 {

@@ -10,6 +10,7 @@
 #define TRAC_PROTO_INDICATORS_H
 
 #include "proto/base/hashtable.h"
+#include "proto/calendar/month.h"
 #include "proto/counting/counting.h"
 #include "proto/wire/control.pb-c.h"
 
@@ -116,15 +117,14 @@ int indicator_query_check(const struct indicator_query *q, const struct figure *
 /* --- the backlog: hand-overs that await a total, and silent workshops --- */
 
 /* The first month that public numbers cover. */
-#define PUBLIC_FIRST_MONTH (2000 * 12)
+#define PUBLIC_FIRST_MONTH MONTH_NUMBER(2000, 1)
 
 /* A workshop is silent when no person has recorded an event there for this long. */
 #define BACKLOG_SILENT_MS (INT64_C(31) * 24 * 3600 * 1000)
 
 /* Totals are sent on this day of each month, in UTC, so that they include the devices
- * that were recorded late. Months are year * 12 + month - 1. */
+ * that were recorded late. Months are MONTH_NUMBER(). */
 #define REPORT_DAY 3
-unsigned report_month_at(int64_t time_ms);
 unsigned report_last_due_month(int64_t now_ms);
 int64_t report_due_ms(unsigned month);
 
@@ -170,7 +170,7 @@ void backlog_add_silence(struct backlog *b, const char *structure, const char *d
 /* Adds a member that has events in doubt. They can concern any month and any destination. */
 void backlog_add_fork(struct backlog *b, const char *structure, const char *department);
 
-/* Selects a part of the backlog. Months are year * 12 + month - 1 and included. 0 and NULL
+/* Selects a part of the backlog. Months are MONTH_NUMBER() and included. 0 and NULL
  * select all. */
 struct backlog_scope {
 	unsigned from, to;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "proto/base/character.h"
+#include "proto/calendar/civil.h"
 #include "proto/event/check.h"
 #include "proto/event/event.h"
 #include "proto/ident/fold.h"
@@ -162,7 +163,6 @@ static int settle(int year, int month, int day, const char *zone, struct civil *
 
 /* Spreadsheets count days from 1899-12-30. */
 #define SHEET_DAY_1970 25569
-#define DAY_MS 86400000
 
 static int read_refuse(const char *name, const char *text, struct fault *f)
 {

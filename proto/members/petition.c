@@ -1,10 +1,9 @@
 /* Judges petitions that the authority's node receives over the network. */
 #include <string.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/members/request.h"
 #include "proto/wire/reason.h"
-
-#define DAY_MS (INT64_C(24) * 3600 * 1000)
 
 /* Counts recent admissions for a hub. They are read from the member log, so a restart does not
  * reset the count. */

@@ -5,6 +5,7 @@
 
 #include "proto/base/array.h"
 #include "proto/calendar/commune.h"
+#include "proto/calendar/month.h"
 #include "proto/event/event.h"
 #include "proto/input/value.h"
 #include "proto/publication/publication.h"
@@ -27,10 +28,7 @@ void households_add(struct households *h, const struct household_row *row)
 
 unsigned households_last(int64_t now_ms)
 {
-	struct civil now;
-	civil_from_ms(now_ms, 0, &now);
-	const unsigned month = (unsigned)now.year * 12 + (unsigned)now.month - 1;
-	return month - (now.day < HOUSEHOLDS_DAY ? 2 : 1);
+	return month_at(now_ms - (HOUSEHOLDS_DAY - 1) * DAY_MS, 0) - 1;
 }
 
 void households_omit_unattributed(struct households *now, const struct backlog *b)

@@ -61,7 +61,7 @@ extern const struct figure_column figure_column[PUBLISHED_COUNT];
 
 enum { HOUSEHOLD_ALL, HOUSEHOLD_ERASED, HOUSEHOLD_SURE, HOUSEHOLD_NUMBERS }; /* I03, I03e, I03c */
 
-/* Months are year * 12 + month - 1. */
+/* Months are MONTH_NUMBER(). */
 struct household_row {
 	uint16_t month; /* December for a whole year */
 	uint16_t kept;  /* the last month that was over when this was counted */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "proto/base/array.h"
+#include "proto/calendar/month.h"
 
 #define NEVER_GROUPED UINT16_MAX
 
@@ -144,7 +145,7 @@ void years_fix(struct published_tables *t, const struct households *now, unsigne
 	for (unsigned year = first_year(now, UINT16_MAX); year < (last + 1) / 12; year++) {
 		const struct sums changes = find_changes(t, now, year);
 		for (const struct sum *s = changes.at; s < changes.at + changes.count; s++) {
-			struct household_row r = { (uint16_t)(year * 12 + 11), (uint16_t)last,
+			struct household_row r = { (uint16_t)MONTH_NUMBER(year, 12), (uint16_t)last,
 						   .given = (uint32_t)excess(s->given, 0) };
 			memcpy(r.place, s->place, sizeof r.place);
 			for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
@@ -280,7 +281,7 @@ static void decide_secrecy(struct replay *p)
 		if (e->kind == FIRST_COUNT && e->row.kept <= p->kept)
 			households_add(&first, &e->row);
 	}
-	months_tell(&first, p->year * 12 + 11, p->threshold, mark_secret, p);
+	months_tell(&first, MONTH_NUMBER(p->year, 12), p->threshold, mark_secret, p);
 	households_clear(&first);
 }
 
@@ -451,7 +452,7 @@ static void fix_remainders(struct replay *p, enum level level)
 
 static void replay_count(struct replay *p)
 {
-	const bool is_year_end = p->kept == p->year * 12 + 11;
+	const bool is_year_end = p->kept == MONTH_NUMBER(p->year, 12);
 	bool has_news = is_year_end, has_months = is_year_end;
 	for (const struct entry *e = p->entry; e < p->entry + p->count; e++) {
 		has_news |= e->row.kept == p->kept;
@@ -474,13 +475,13 @@ void years_visit(const struct published_tables *t, unsigned year, unsigned thres
 	struct replay p = { .year = year, .threshold = threshold, .visit = visit, .ctx = ctx };
 	p.step = threshold > 1 ? threshold : 1;
 	p.last_month = t->of[TABLE_OF_MONTHS].until;
-	for (unsigned month = year * 12; month < year * 12 + 12; month++)
+	for (unsigned month = MONTH_NUMBER(year, 1); month <= MONTH_NUMBER(year, 12); month++)
 		load_month(&p, &t->of[TABLE_OF_MONTHS], &t->of[TABLE_OF_LATE], month);
 	for (const struct household_row *r = years->row; r < years->row + years->count; r++) {
 		if (r->month / 12 == year)
 			add_entry(&p, r)->grouped = NEVER_GROUPED;
 	}
-	for (p.kept = year * 12 + 11; p.count > 0 && p.kept <= last_count(t); p.kept++)
+	for (p.kept = MONTH_NUMBER(year, 12); p.count > 0 && p.kept <= last_count(t); p.kept++)
 		replay_count(&p);
 	for (enum level level = NETWORK; level < LEVELS; level++)
 		free(p.secrets[level].at);
@@ -557,7 +558,8 @@ static void tell_year(struct telling *w)
 		find_sum(&w->terms, w->months.at[i].place, 0);
 	for (const struct sum *s = w->terms.at; s < w->terms.at + w->terms.count; s++) {
 		const struct sum *months = find_sum(&w->months, s->place, 0);
-		struct household_told t = { (uint16_t)(w->year * 12), 12, .secret = true };
+		struct household_told t = { (uint16_t)MONTH_NUMBER(w->year, 1), 12,
+					    .secret = true };
 		memcpy(t.place, s->place, sizeof t.place);
 		for (unsigned k = 0; k < HOUSEHOLD_NUMBERS; k++)
 			t.of[k] = (uint32_t)(s->of[k] + excess(months->of[k], s->of[k]));
@@ -585,9 +587,9 @@ void years_tell(const struct published_tables *t, const struct households *now, 
 		struct telling w = { year, threshold, .tell = tell, .ctx = ctx };
 		find_truth(&w, t, now);
 		if (has_year(months, year))
-			months_tell(months, (unsigned)least(months->until, year * 12 + 11),
+			months_tell(months, (unsigned)least(months->until, MONTH_NUMBER(year, 12)),
 				    threshold, tell_month, &w);
-		if (year * 12 + 11 <= last_count(t)
+		if (MONTH_NUMBER(year, 12) <= last_count(t)
 		    && (has_year(months, year) || has_year(years, year))) {
 			find_sum(&w.terms, AREA_COUNTRY, 0);
 			years_visit(t, year, threshold, add_term, &w);

@@ -1,13 +1,12 @@
 /* Reads the sums and the backlog that a question needs. */
 #include <string.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/members/standalone.h"
 #include "store/counters/internal.h"
 #include "store/validity/validity.h"
 #include "store/watchlist/watchlist.h"
-
-#define DAY_MS INT64_C(86400000)
 
 /* --- sums --- */
 

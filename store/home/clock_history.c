@@ -7,7 +7,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define DAY_MS INT64_C(86400000)
+#include "proto/calendar/civil.h"
+
 #define NUMBERS 4
 /* Numbers have a fixed width, so the file is overwritten in place, even on a full disk. */
 #define DIGITS 15

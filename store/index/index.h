@@ -124,7 +124,7 @@ int index_search(struct index *x, struct txn *t, const struct names_query *q,
 
 /* A place in the order of the list: by month, then by log and index. */
 struct period_place {
-	unsigned month; /* year * 12 + month - 1 */
+	unsigned month; /* MONTH_NUMBER() */
 	struct position at;
 };
 

@@ -156,7 +156,7 @@ static char *line_cut(char *line, char *cell[LINE_CELLS], unsigned *count)
 	}
 }
 
-static unsigned month_read(const char *text)
+static unsigned read_month(const char *text)
 {
 	unsigned year, month;
 	assert(sscanf(text, "%4u-%2u", &year, &month) == 2);
@@ -172,11 +172,11 @@ static void line_take(struct disclosure *d, char *const name[], char *const cell
 		    !strcmp(name[i], "remis_menages_modestes_statut"))
 			is_bound = !strcmp(cell[i], "at_least");
 		else if (!strcmp(name[i], "month"))
-			first = last = month_read(cell[i]);
+			first = last = read_month(cell[i]);
 		else if (!strcmp(name[i], "periode_debut"))
-			first = month_read(cell[i]);
+			first = read_month(cell[i]);
 		else if (!strcmp(name[i], "periode_fin"))
-			last = month_read(cell[i]);
+			last = read_month(cell[i]);
 		else if (!strcmp(name[i], "department") || !strcmp(name[i], "territoire_code"))
 			territory = strcmp(cell[i], "ND") ? cell[i] : "";
 	}

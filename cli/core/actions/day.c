@@ -6,11 +6,10 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/day.h"
 #include "cli/core/provenance/provenance.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/history/history.h"
-
-#define DAY_MS INT64_C(86400000)
 
 static int zone_at(const struct form *s, int64_t ms)
 {

@@ -8,6 +8,7 @@
 #include "cli/core/fields/body.h"
 #include "cli/core/output/text.h"
 #include "proto/base/array.h"
+#include "proto/calendar/civil.h"
 #include "proto/event/id.h"
 #include "proto/redaction/erases.h"
 #include "proto/redaction/name.h"
@@ -20,7 +21,6 @@
 /* A chain of undos could be a cycle in a damaged database. */
 #define UNDOS_MAX 1000
 #define MINUTE_MS INT64_C(60000)
-#define DAY_MS (1440 * MINUTE_MS)
 
 /* --- recipients --- */
 

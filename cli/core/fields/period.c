@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "cli/core/output/day.h"
+#include "proto/calendar/civil.h"
 #include "proto/input/input.h"
 
-#define DAY_MS INT64_C(86400000)
 #define PERIOD_TEXT_MAX 40
 #define YEAR_DIGITS 4
 

@@ -4,9 +4,8 @@
 
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/clock.h"
+#include "proto/calendar/civil.h"
 #include "proto/wire/unpack.h"
-
-#define DAY_MS INT64_C(86400000)
 
 static struct workshop_gaps *find_workshop(const struct gap_list *list, const char *name)
 {
@@ -50,7 +49,7 @@ static void read_silence(struct workshop_gaps *w, const char *to, int64_t now_ms
 	const int64_t quiet_ms = now_ms - row->recorded_ms;
 	if (row->member && row->member->role == TRAC__ROLE__WORKSHOP && !row->revoked
 	    && workshop_is_silent(row->recorded_ms, now_ms)
-	    && (!to || report_month_at(row->recorded_ms) <= month_read(to)))
+	    && (!to || month_at(row->recorded_ms, 0) <= month_read(to)))
 		w->silent_days = (unsigned)(quiet_ms / DAY_MS);
 }
 

@@ -14,6 +14,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/output/lang.h"
 #include "proto/base/fault.h"
+#include "proto/calendar/month.h"
 #include "proto/indicators/indicators.h"
 #include "proto/input/value.h"
 #include "proto/publication/publication.h"
@@ -94,8 +95,6 @@ struct dimension {
 /* A NULL word ends the list. */
 extern const struct dimension dimensions[];
 
-#define MONTH_SIZE sizeof "2026-03"
-
 /* The storage that a message for tracd points to. */
 struct asked_room {
 	char from[MONTH_SIZE], to[MONTH_SIZE];
@@ -108,9 +107,6 @@ struct asked_room {
 	const char *refused;
 };
 
-/* Convert between year * 12 + month - 1 and a valid "2026-03". */
-void month_name(unsigned month, char out[MONTH_SIZE]);
-unsigned month_read(const char *text);
 /* Converts 2026-03, 03/2026 or "mars 2026" to the first form. An error names `option`. */
 int asked_month(const char *option, const char *text, char out[MONTH_SIZE], struct fault *f);
 /* Writes the name of an agreement as an event would have it. FAULT_INPUT: it is not valid. */

@@ -90,16 +90,6 @@ static void by_fill(Trac__IndicatorRequest *q, struct asked_room *room)
 	q->then_by = room->then_by;
 }
 
-void month_name(unsigned month, char out[MONTH_SIZE])
-{
-	snprintf(out, MONTH_SIZE, "%04u-%02u", month / 12 % 10000, month % 12 + 1);
-}
-
-unsigned month_read(const char *text)
-{
-	return (unsigned)strtoul(text, NULL, 10) * 12 + (unsigned)strtoul(text + 5, NULL, 10) - 1;
-}
-
 int asked_month(const char *option, const char *text, char out[MONTH_SIZE], struct fault *f)
 {
 	const bool is_end = !strcmp(option, "to");

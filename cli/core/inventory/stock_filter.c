@@ -10,10 +10,9 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"
-
-#define DAY_MS INT64_C(86400000)
 
 // clang-format off
 const struct stock_choice stock_steps[] = {

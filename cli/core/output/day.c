@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "cli/core/output/clock.h"
+#include "proto/calendar/civil.h"
 #include "proto/event/event.h"
 #include "proto/ident/fold.h"
 #include "proto/input/input.h"
 
-#define DAY_MS INT64_C(86400000)
 #define NO_BREAK "\xc2\xa0"
 
 const char *day_short(int64_t ms, int zone_minutes, char out[TIME_TEXT])

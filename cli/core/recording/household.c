@@ -6,9 +6,9 @@
 
 #include "cli/core/provenance/provenance.h"
 #include "cli/core/recording/internal.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 
-#define DAY_MS INT64_C(86400000)
 /* A day alone is its noon: fields_event() */
 #define NOON_MS (DAY_MS / 2)
 

@@ -13,6 +13,7 @@
 #include "cli/core/wording/name.h"
 #include "cli/workshop/app/donor_page.h"
 #include "proto/calendar/commune.h"
+#include "proto/calendar/month.h"
 #include "proto/device/device.h"
 #include "proto/event/fact.h"
 #include "proto/history/history.h"
@@ -299,8 +300,7 @@ static void write_warranty(struct visit *v, const struct device_page *p)
 		write_fact(v, _("Warranty"), _("None is recorded"), "");
 	else if (months && p->form->known.status.is_ready && !device_has_left(p->form))
 		write_fact(v, _("Warranty"),
-			   ui_text(_("Until %s"),
-				   ui_day(warranty_end_ms(now_ms, zone, months), zone)),
+			   ui_text(_("Until %s"), ui_day(month_add_ms(now_ms, zone, months), zone)),
 			   _("if it leaves today"));
 }
 

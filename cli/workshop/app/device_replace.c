@@ -3,6 +3,7 @@
 
 #include "cli/core/output/clock.h"
 #include "cli/workshop/app/form.h"
+#include "proto/calendar/month.h"
 #include "proto/device/device.h"
 
 #define WARRANTY_MAX_MONTHS 240
@@ -29,7 +30,7 @@ static unsigned months_left(const struct device_page *p)
 	const int64_t half_day_ms = INT64_C(12) * 3600 * 1000;
 	unsigned months = 0;
 	while (months < WARRANTY_MAX_MONTHS
-	       && warranty_end_ms(now_ms, clock_zone(now_ms), months) + half_day_ms < end_ms)
+	       && month_add_ms(now_ms, clock_zone(now_ms), months) + half_day_ms < end_ms)
 		months++;
 	return months;
 }

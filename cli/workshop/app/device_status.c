@@ -16,6 +16,7 @@
 #include "cli/workshop/app/disputes.h"
 #include "cli/workshop/app/form_edit.h"
 #include "proto/calendar/commune.h"
+#include "proto/calendar/month.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
 #include "proto/history/history.h"
@@ -74,7 +75,7 @@ int64_t device_warranty_end_ms(const struct device_page *p)
 {
 	const unsigned months = p->hand_over ? warranty_months(p->life, p->hand_over->cycle) : 0;
 	const Trac__Event *e = months ? p->hand_over->input->event : NULL;
-	return e ? warranty_end_ms(e->time_ms, event_zone(e), months) : 0;
+	return e ? month_add_ms(e->time_ms, event_zone(e), months) : 0;
 }
 
 /* --- badges --- */

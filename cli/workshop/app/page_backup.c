@@ -10,10 +10,10 @@
 #include "cli/workshop/app/page_settings.h"
 #include "cli/workshop/app/page_welcome.h"
 #include "cli/workshop/web/ui.h"
+#include "proto/calendar/civil.h"
 #include "store/files/recovery.h"
 #include "store/home/saved.h"
 
-#define DAY_MS INT64_C(86400000)
 /* The note about the last backup is green for this long. */
 #define RECENT_DAYS 7
 /* The result of a task stays available, but the code is shown only for this long. */

@@ -72,7 +72,7 @@ static void write_preview(struct visit *v, const struct settings *s, int64_t las
 	struct page page = v->page;
 	struct facts_entry e = {
 		.accepts = (uint16_t)settings_accepted_types(s),
-		.last_month = last_ms > 0 ? (uint16_t)month_of(last_ms) : 0,
+		.last_month = last_ms > 0 ? (uint16_t)month_at(last_ms, 0) : 0,
 		.is_active = last_ms > clock_now_ms() - FACTS_SILENT_MS,
 	};
 	snprintf(e.title, sizeof e.title, "%s", *s->title ? s->title : s->member);

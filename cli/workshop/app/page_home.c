@@ -312,9 +312,7 @@ static const char *if_any(const struct visit *v, const char *template, uint64_t 
 
 static void write_handed_over(struct visit *v, int64_t now_ms)
 {
-	struct civil now;
-	civil_from_ms(now_ms, clock_zone(now_ms), &now);
-	const unsigned month = (unsigned)(now.year * 12 + now.month - 1);
+	const unsigned month = month_at(now_ms, clock_zone(now_ms));
 	char name[MONTH_SIZE], *id = "I03t";
 	const char *count = "–";
 	struct indicator_table t;

@@ -65,7 +65,7 @@ static const char *describe_shared(const struct visit *v, const struct standalon
 	char text[NUMBER_ROOM];
 	if (row == SHARED_DEVICES && all->events)
 		return ui_text(_("%s, since %s"), title,
-			       html_month(&v->page, month_of(all->first_ms), text));
+			       html_month(&v->page, month_at(all->first_ms, 0), text));
 	if (row == SHARED_HAND_OVERS)
 		return ui_text("%s%s%s", title, _(": "),
 			       html_number(&v->page, all->of_tag[TRAC__EVENT__BODY_MADE_AVAILABLE],

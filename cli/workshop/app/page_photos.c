@@ -11,12 +11,12 @@
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/app/device_page.h"
 #include "cli/workshop/files/jpeg.h"
+#include "proto/calendar/civil.h"
 #include "store/home/clock_history.h"
 #include "store/private/photos.h"
 
 /* Two records that were joined may each have had the full number. */
 #define LISTED_MAX (4 * PHOTOS_PER_DEVICE)
-#define DAY_MS INT64_C(86400000)
 
 /* Lists the photos under all identifiers of the device. Returns their number, or -1. */
 static int list(struct private_db *db, const struct life *life, struct photo out[LISTED_MAX],

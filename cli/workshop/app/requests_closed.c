@@ -8,6 +8,7 @@
 #include "cli/core/wording/device_type.h"
 #include "cli/workshop/app/devices.h"
 #include "cli/workshop/web/listing.h"
+#include "proto/calendar/month.h"
 #include "store/private/households.h"
 
 /* Nothing is known of these, as opposed to a count of zero. */
@@ -54,7 +55,7 @@ static void write_figure(struct visit *v, const char *title, const char *value, 
 
 static void write_figures(struct visit *v, const struct closed *c)
 {
-	const int first = c->year * 12;
+	const int first = MONTH_NUMBER(c->year, 1);
 	const int last = c->year && first + 11 < c->this_month ? first + 11 : c->this_month;
 	struct board_waits now, before = { 0 };
 	board_count_waits(&c->all, first, last, &now);
@@ -169,10 +170,8 @@ int requests_show_closed(struct visit *v, struct fault *f)
 	const int64_t now_ms = clock_now_ms();
 	const long year = strtol(visit_arg(v, "year"), NULL, 10);
 	struct closed c = { .year = year > 0 && year <= 9999 ? (int)year : 0 };
-	struct civil today;
 	unsigned kept = 0;
-	civil_from_ms(now_ms, clock_zone(now_ms), &today);
-	c.this_month = today.year * 12 + today.month - 1;
+	c.this_month = (int)month_at(now_ms, clock_zone(now_ms));
 	int rc = board_list_closed(v->web->c->home, &c.all, f);
 	for (unsigned i = 0; i < c.all.count; i++) {
 		if (board_matches(&c.all.at[i], visit_arg(v, "q")))

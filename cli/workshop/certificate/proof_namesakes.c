@@ -4,11 +4,10 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/observer.h"
 #include "cli/workshop/certificate/proof_work.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/keys.h"
 #include "proto/input/value.h"
-
-#define DAY_MS INT64_C(86400000)
 
 static bool is_selected_by_name(const struct proof_work *w)
 {

@@ -47,7 +47,7 @@ static int take_row(struct weights *w, const struct csv *c, struct fault *f)
 	if (asked_month("from", c->cell[COLUMN_SINCE], month, f) < 0)
 		return fault_set(f, FAULT_INPUT, "\"%s\" is not a month: write it as 2026-03",
 				 quote_text(c->cell[COLUMN_SINCE]).text);
-	one->month = (uint16_t)(strtoul(month, NULL, 10) * 12 + strtoul(month + 5, NULL, 10) - 1);
+	one->month = (uint16_t)month_read(month);
 	one->grams = (unsigned)grams;
 	snprintf(one->source, sizeof one->source, "%s", c->cell[COLUMN_SOURCE]);
 	w->count++;

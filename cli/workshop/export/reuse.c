@@ -75,7 +75,7 @@ static struct reuse_row *row_of(struct reuse *r, const struct contribution *key)
 static bool is_asked(const struct reuse *r, const struct contribution *c)
 {
 	char month[MONTH_SIZE];
-	snprintf(month, sizeof month, "%04u-%02u", c->month / 12u % 10000, c->month % 12u + 1);
+	month_name(c->month, month);
 	return (!r->choice->member || !strcmp(r->choice->member, c->structure))
 	       && (!*r->choice->from || strcmp(month, r->choice->from) >= 0)
 	       && (!*r->choice->to || strcmp(month, r->choice->to) <= 0);

@@ -4,12 +4,11 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/provenance/provenance.h"
 #include "cli/workshop/import/evidence.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/fact.h"
 #include "proto/history/history.h"
-
-#define DAY_MS INT64_C(86400000)
 
 /* Sets *life to the device, or to NULL if it is unknown. The caller clears the view. */
 static int look_up(const struct import *i, const struct fields *device, struct view *v,

@@ -5,19 +5,18 @@
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell_date.h"
 #include "cli/workshop/lists/register.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
+#include "proto/calendar/month.h"
 #include "proto/input/input.h"
 
-#define DAY_MS INT64_C(86400000)
 /* No event can be older. */
 #define FIRST_DAY (EVENT_TIME_MIN_MS + DAY_MS / 2)
 
 static int64_t noon_of(int year, int month, int day)
 {
-	return civil_to_ms(&(struct civil){ .year = year + (month - 1) / 12,
-					    .month = (month - 1) % 12 + 1,
-					    .day = day,
-					    .hour = 12 });
+	return month_start_ms((unsigned)MONTH_NUMBER(year, month)) + (day - 1) * DAY_MS
+	       + DAY_MS / 2;
 }
 
 int64_t line_day(const struct life_line *line)

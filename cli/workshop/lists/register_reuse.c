@@ -8,8 +8,8 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/lists/register.h"
+#include "proto/calendar/civil.h"
 
-#define DAY_MS INT64_C(86400000)
 /* The most such questions of one plan. Further open ones follow after the answers. */
 #define QUESTIONS_MAX 50
 

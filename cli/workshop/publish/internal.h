@@ -12,7 +12,7 @@ struct publishing {
 	unsigned threshold;
 	char network[NETWORK_MAX + 1], counted[HORIZON_TIME];
 	struct buffer horizon, note; /* the text, and the note of an earlier one */
-	/* months are year * 12 + month - 1: those of all years that are published in part */
+	/* months are MONTH_NUMBER(): those of all years that are published in part */
 	unsigned first, months;
 	unsigned places;
 	char place[PUBLISH_PLACES_MAX][4]; /* "": not known */

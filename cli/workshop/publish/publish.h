@@ -41,8 +41,8 @@ int publish_sign(const char *home, const struct publication *p, struct buffer *n
  * `k`, also after a failure. */
 int publish_members(const char *home, struct query *k, struct buffer *out, struct fault *f);
 
-/* Returns the numbers that a publication would now contain, or NULL. A month is year * 12 + month -
- * 1. */
+/* Returns the numbers that a publication would now contain, or NULL. A month is a
+ * MONTH_NUMBER(). */
 struct publishing *publish_compute(const char *home, unsigned from, unsigned to, struct fault *f);
 void publish_destroy(struct publishing *p); /* p may be NULL */
 /* Returns the published number of devices for the low-income households of a place: "31", "R76",

@@ -83,7 +83,7 @@ static const char *group_place(const Trac__Figure *figure, unsigned *month)
 	*month = 12;
 	if (!figure->group || sscanf(figure->group, "%4u-%2u", &year, month) < 1)
 		return NULL;
-	*month += year * 12 - 1;
+	*month = MONTH_NUMBER(year, *month);
 	const char *place = strchr(figure->group, GROUP_SEPARATOR);
 	return place && strlen(place) <= 4 ? place + 1 : NULL;
 }
@@ -196,8 +196,8 @@ static int periods_visit(const struct publishing *p, each_period *visit, void *c
 	const unsigned first = month_read(p->from), last = month_read(p->to);
 	int rc = 0;
 	for (unsigned year = first / 12; year <= last / 12; year++) {
-		const unsigned from = first > year * 12 ? first : year * 12;
-		const unsigned to = last < year * 12 + 11 ? last : year * 12 + 11;
+		const unsigned from = first > MONTH_NUMBER(year, 1) ? first : MONTH_NUMBER(year, 1);
+		const unsigned to = last < MONTH_NUMBER(year, 12) ? last : MONTH_NUMBER(year, 12);
 		for (unsigned month = from; rc == 0 && month <= to; month++)
 			rc = visit(ctx, month, month, false);
 		for (unsigned month = (from + 2) / 3 * 3; rc == 0 && month + 2 <= to; month += 3)
@@ -401,21 +401,13 @@ const char *published_word(int64_t value)
 	return value == PUBLISHED_SECRET ? "secret" : "";
 }
 
-static unsigned days_of(unsigned year, unsigned month)
-{
-	static const uint8_t days[] = { 31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31 };
-	return days[month % 12] + (month == 1 && year % 4 == 0 &&
-				   (year % 100 != 0 || year % 400 == 0));
-}
-
 static void name_period(struct published_line *line, bool quarter)
 {
 	char from[8], to[8];
 	month_name(line->from, from);
 	month_name(line->to, to);
 	snprintf(line->first, sizeof line->first, "%s-01", from);
-	snprintf(line->last, sizeof line->last, "%.7s-%02u", to,
-		 days_of(line->to / 12, line->to % 12) % 100);
+	snprintf(line->last, sizeof line->last, "%.7s-%02u", to, month_days(line->to) % 100);
 	if (line->from == line->to)
 		snprintf(line->period, sizeof line->period, "%s", from);
 	else if (quarter)

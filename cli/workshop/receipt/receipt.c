@@ -14,6 +14,7 @@
 #include "cli/workshop/receipt/internal.h"
 #include "daemon/pages/gift.h"
 #include "proto/base/array.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
@@ -21,8 +22,6 @@
 #include "proto/wire/unpack.h"
 #include "store/private/facts.h"
 #include "store/private/saved_answers.h"
-
-#define DAY_MS INT64_C(86400000)
 
 /* --- reading --- */
 

@@ -7,6 +7,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "proto/calendar/commune.h"
+#include "proto/calendar/month.h"
 #include "proto/wire/unpack.h"
 
 #define UNGROUPED 0

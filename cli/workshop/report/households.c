@@ -8,9 +8,9 @@
 #include "cli/core/client/client.h"
 #include "cli/core/home/home.h"
 #include "proto/base/array.h"
+#include "proto/calendar/civil.h"
+#include "proto/calendar/month.h"
 #include "proto/wire/unpack.h"
-
-#define DAY_MS INT64_C(86400000)
 
 enum { GIVEN, MEETS_REQUEST, LOW_INCOME, UNKNOWN_INCOME, INDICATORS };
 
@@ -50,12 +50,6 @@ static void sort_hand_overs(struct hand_overs *l)
 {
 	if (l->count)
 		qsort(l->at, l->count, sizeof *l->at, compare_events);
-}
-
-static int64_t month_start_ms(unsigned month)
-{
-	return civil_to_ms(
-		&(struct civil){ .year = (int)month / 12, .month = (int)month % 12 + 1, .day = 1 });
 }
 
 /* Reads the requests that were closed in these months, in any time zone, and all hand-overs that

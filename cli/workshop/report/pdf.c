@@ -12,6 +12,7 @@
 #include "cli/workshop/publish/publish.h"
 #include "cli/workshop/report/report.h"
 #include "proto/bundle/bundle.h"
+#include "proto/calendar/month.h"
 #include "proto/members/standalone.h"
 #include "proto/note/note.h"
 #include "proto/wire/refusals.h"

@@ -15,16 +15,14 @@
 #include "proto/wire/refusals.h"
 
 /* The year before the period must be one that indicators can be asked for. */
-#define FIRST_MONTH (2001 * 12)
+#define FIRST_MONTH MONTH_NUMBER(2001, 1)
 
 /* --- the scope --- */
 
 unsigned report_this_month(void)
 {
 	const int64_t now_ms = clock_now_ms();
-	struct civil now;
-	civil_from_ms(now_ms, clock_zone(now_ms), &now);
-	return (unsigned)(now.year * 12 + now.month - 1);
+	return month_at(now_ms, clock_zone(now_ms));
 }
 
 unsigned report_default_year(void)

@@ -19,7 +19,7 @@
 
 /* What a report covers. */
 struct report_scope {
-	unsigned from, to; /* year * 12 + month - 1, included */
+	unsigned from, to; /* MONTH_NUMBER(), included */
 	bool has_agreement;
 	char agreement[VALUE_TEXT_SIZE]; /* "": the activity without an agreement */
 	char area[AREA_SIZE], member[MEMBER_NAME_MAX + 1]; /* at a hub; "": all */

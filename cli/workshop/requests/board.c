@@ -8,11 +8,12 @@
 #include "cli/core/output/clock.h"
 #include "cli/core/parties/parties.h"
 #include "cli/core/provenance/provenance.h"
+#include "proto/calendar/civil.h"
+#include "proto/calendar/month.h"
 #include "proto/device/device.h"
 #include "proto/redaction/name.h"
 #include "proto/wire/unpack.h"
 
-#define DAY_MS INT64_C(86400000)
 /* The ready devices that are read at a time. */
 #define OFFERS_READ 100
 
@@ -107,9 +108,7 @@ unsigned board_wait_days(const struct request *r)
 
 int board_closed_month(const struct request *r)
 {
-	struct civil day;
-	civil_from_ms(r->last.time_ms, r->last.zone_minutes, &day);
-	return day.year * 12 + day.month - 1;
+	return (int)month_at(r->last.time_ms, r->last.zone_minutes);
 }
 
 static int compare_days(const void *left, const void *right)

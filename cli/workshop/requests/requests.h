@@ -43,7 +43,7 @@ int board_offer(const char *home, struct requests *open, struct fault *f);
 
 /* The calendar days from the request to its closure, or to today if it is open. */
 unsigned board_wait_days(const struct request *r);
-/* The month of the closure, as year * 12 + month - 1. */
+/* The month of the closure, as MONTH_NUMBER(). */
 int board_closed_month(const struct request *r);
 
 struct board_waits {

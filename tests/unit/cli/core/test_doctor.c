@@ -10,10 +10,10 @@
 
 #include <cmocka.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/wire/member.pb-c.h"
 #include "proto/wire/topic.h"
 
-#define DAY_MS INT64_C(86400000)
 #define NOW_MS INT64_C(1797000000000)
 
 static Trac__StatusReply status;

@@ -13,8 +13,8 @@
 #include "daemon/pages/assets.h"
 #include "daemon/pages/outline.h"
 #include "daemon/pages/pages.h"
+#include "proto/calendar/civil.h"
 
-#define DAY_MS (INT64_C(24) * 3600 * 1000)
 #define MONTH(year, month) ((year) * 12 + (month) - 1)
 
 static struct buffer out;
@@ -168,7 +168,7 @@ static void numbers_and_dates_read_well(void **state)
 	assert_string_equal(html_number(&p, 1234567, text), "1,234,567");
 	assert_string_equal(html_percent(&p, 1, 0, text), "0.0%");
 	assert_string_equal(html_month(&p, MONTH(2026, 3), text), "March 2026");
-	assert_int_equal(month_of(today), MONTH(2026, 12));
+	assert_int_equal(month_at(today, 0), MONTH(2026, 12));
 }
 
 static void a_choice_is_read_or_refused(void **state)

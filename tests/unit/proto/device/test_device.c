@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "proto/calendar/month.h"
 #include "proto/device/device.h"
 #include "proto/event/event.h"
 #include "tests/unit/stories.h"
@@ -273,7 +274,7 @@ static void a_warranty_ends_within_its_last_month(void **state)
 	(void)state;
 	const struct civil from = { .year = 2023, .month = 8, .day = 31, .hour = 9 };
 	const struct civil end = { .year = 2024, .month = 2, .day = 29, .hour = 12 };
-	assert_int_equal(warranty_end_ms(civil_to_ms(&from), 0, 6), civil_to_ms(&end));
+	assert_int_equal(month_add_ms(civil_to_ms(&from), 0, 6), civil_to_ms(&end));
 }
 
 static void specifications_follow_the_work(void **state)

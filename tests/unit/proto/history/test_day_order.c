@@ -17,6 +17,7 @@
 
 #include <cmocka.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/verdict/verdict.h"
 #include "tests/short.h"
 #include "tests/unit/events.h"
@@ -25,7 +26,6 @@
 #define PAST_MAX 4
 #define PRINTED_MAX 8
 #define HOUR_MS INT64_C(3600000)
-#define DAY_MS (24 * HOUR_MS)
 #define FIRST_MS INT64_C(1767567600000) /* 2026-01-05 00:00, one hour east of UTC */
 #define NOON_MS (FIRST_MS + 10 * DAY_MS + 12 * HOUR_MS)
 #define DISK "medium=S3Z9NB0K:ssd "

@@ -8,10 +8,10 @@
 
 #include <cmocka.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/indicators/internal.h"
 
 #define MARCH (2026 * 12 + 2)
-#define DAY_MS INT64_C(86400000)
 
 static struct backlog backlog;
 

@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "proto/calendar/civil.h"
 #include "tests/unit/logs.h"
 
 #define NET "fne.example"
@@ -125,8 +126,6 @@ static void a_hub_asks_for_its_region(void **state)
 	test_member_clear(&gamma);
 	test_member_clear(&delta);
 }
-
-#define DAY_MS (INT64_C(24) * 3600 * 1000)
 
 static struct fault last;
 static struct buffer statement;

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "proto/calendar/civil.h"
 #include "store/counters/counters.h"
 #include "tests/unit/logs.h"
 #include "tests/unit/store_help.h"
@@ -16,7 +17,6 @@
 #define WORKSHOPS 4
 #define FIRST_MONTH (2026 * 12)
 #define MONTHS 5
-#define DAY_MS INT64_C(86400000)
 
 static unsigned seeds = 3;
 static struct test_network network;
