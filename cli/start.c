@@ -14,6 +14,7 @@
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
 #include "daemon/common/memory.h"
+#include "daemon/common/random.h"
 #include "proto/base/keyed_hash.h"
 #include "store/home/settings.h"
 

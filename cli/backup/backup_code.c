@@ -9,6 +9,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/node/recovery_sheet.h"
 #include "cli/terminal/wrap.h"
+#include "daemon/common/random.h"
 #include "store/files/recovery.h"
 
 int code_require_access(const char *home, struct fault *f)

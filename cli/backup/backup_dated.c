@@ -9,16 +9,16 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_attachments.h"
 #include "cli/backup/manifest.h"
+#include "cli/core/home/drive_files.h"
 #include "cli/core/output/clock.h"
+#include "proto/calendar/civil.h"
 #include "proto/event/event.h"
 #include "proto/members/standalone.h"
 #include "store/files/folder.h"
 #include "store/upkeep/backup.h"
 
-#define DAY_MS INT64_C(86400000)
 #define DAY_FORM "dddd-dd-dd"
 #define TIME_FORM "dddd-dd-dd-dddddd"
 

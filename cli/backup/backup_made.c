@@ -148,9 +148,25 @@ int made_file(struct made *m, const char *path, struct span bytes, mode_t mode, 
 	made_note(m, path);
 	if (made_replace(path, bytes, f) < 0)
 		return -1;
+	return made_mode(path, mode, f);
+}
+
+int made_mode(const char *path, mode_t mode, struct fault *f)
+{
 	struct owner was;
 	owner_enter(&was, path);
-	const int rc = chmod(path, mode) < 0 ? folder_fault(f, path, "cannot be written") : 0;
+	const mode_t allowed = S_ISDIR(mode) ? S_ISGID | ACCESSPERMS : ACCESSPERMS;
+	const int rc = chmod(path, mode & allowed) < 0 ?
+		folder_fault(f, path, "cannot be written") : 0;
+	owner_leave(&was);
+	return rc;
+}
+
+int made_link(const char *path, const char *target, struct fault *f)
+{
+	struct owner was;
+	owner_enter(&was, path);
+	const int rc = symlink(target, path) < 0 ? folder_fault(f, path, "cannot be created") : 0;
 	owner_leave(&was);
 	return rc;
 }

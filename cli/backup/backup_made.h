@@ -32,6 +32,9 @@ int made_append(const char *path, struct span bytes, struct fault *f);
 /* Creates a folder with mode 0700; an existing one stays as it is. */
 int made_folder(struct made *m, const char *path, struct fault *f);
 int made_file(struct made *m, const char *path, struct span bytes, mode_t mode, struct fault *f);
+int made_link(const char *path, const char *target, struct fault *f);
+/* Sets the permissions. Of the special bits, only the set-group-ID bit of a directory is kept. */
+int made_mode(const char *path, mode_t mode, struct fault *f);
 /* Replaces a file of a backup at once. A crash can leave only the temporary file ".new". */
 int made_replace(const char *path, struct span bytes, struct fault *f);
 /* Like made_file(), with the content of a file of at most max bytes. */

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/backup/backup_archive.h"
+#include "cli/core/home/drive_files.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
@@ -17,6 +17,7 @@
 #include "store/private/copies.h"
 #include "store/private/facts.h"
 #include "store/private/journal_rows.h"
+#include "store/upgrade/private_db.h"
 #include "store/upgrade/text_files.h"
 #include "store/upkeep/backup.h"
 
@@ -76,7 +77,7 @@ int private_save(const char *home, struct span rows, const char *staged, struct 
 	char path[PATH_MAX];
 	if (made_path(staged, PRIVATE_FILE, path, f) < 0)
 		return -1;
-	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	struct private_db *db = private_open(home, PRIVATE_AS_STORED, f);
 	const bool is_written = db && private_snapshot(db, path, f) == 0
 				&& add_rows(path, rows, f) == 0;
 	const int rc = is_written ? verify_file(path, out, f) : -1;
@@ -146,8 +147,9 @@ static int copy_database(const char *folder, const char *home, struct made *made
 		return -1;
 	made_note(made, to);
 	unlink(to); /* left by a crash */
+	private_remove_side_files(to);
 	struct private_db *db = private_open_file(from, f);
-	int rc = db ? private_snapshot(db, to, f) : -1;
+	int rc = db ? upgrade_private_copy(db, to, f) : -1;
 	private_close(db);
 	if (rc == 0 && chmod(to, 0660) < 0)
 		rc = folder_fault(f, to, "cannot be created");
@@ -195,7 +197,7 @@ static bool uses_database(const char *home)
 	struct fault ignored;
 	if (!home_has(home, PRIVATE_PATH))
 		return false;
-	struct private_db *db = private_open(home, PRIVATE_READ, &ignored);
+	struct private_db *db = private_open(home, PRIVATE_AS_STORED, &ignored);
 	const bool is_used = !db || contents_get_state(db, &state, &ignored) < 0 || state.changes;
 	private_close(db);
 	return is_used;
@@ -213,7 +215,7 @@ int private_restore(const char *folder, const char *home, struct made *made, str
 			json_array_append_new(made->stayed, json_path(path));
 		return 0;
 	}
-	/* a backup has both if an older version has written over it after a downgrade */
+	/* A backup has both if an older version has written over it. */
 	if (restore_old_files(folder, home, made, f) < 0)
 		return -1;
 	if (!home_has(folder, PRIVATE_FILE))
@@ -274,7 +276,7 @@ static int covers_old_files(const char *home, struct private_db *db, const struc
 
 int private_covers(const char *home, const struct private_held *old, struct fault *f)
 {
-	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	struct private_db *db = private_open(home, PRIVATE_AS_STORED, f);
 	int rc = db ? contents_descend_from(db, &old->state, f) : -1;
 	if (rc > 0 && old->has_old_files)
 		rc = covers_old_files(home, db, old, f);

@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <unistd.h>
 
-#include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_code.h"
 #include "cli/backup/manifest.h"
 #include "cli/backup/sealed_backup.h"
@@ -114,7 +113,6 @@ static int stage_databases(struct writing *w, struct fault *f)
 	w->stand_in = stand_in_open(home, staged);
 	const struct span rows = { journal.rows.data, journal.rows.used };
 	const bool is_staged = private_save(home, rows, staged, &w->counts, f) == 0
-			       && archive_save(home, staged, leave_out_file, w, f) == 0
 			       && stage_store(w, store, &journal, f) == 0;
 	replay_copy_clear(&journal);
 	return is_staged ? 0 : -1;
@@ -143,7 +141,9 @@ static int seal(struct writing *w, const char *path, struct fault *f)
 	struct sealing_backup sealing = { .code = &w->code,
 					  .text = { text.data, text.used },
 					  .home = w->c->home,
-					  .staged = w->staging.path };
+					  .staged = w->staging.path,
+					  .left_out = leave_out_file,
+					  .ctx = w };
 	start_progress(w, _("encrypting"));
 	if (rc == 0)
 		rc = sealed_backup_write(&sealing, path, f);

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/backup/old_archive.h"
 #include "cli/backup/restore_keys.h"
 #include "cli/backup/sealed_backup.h"
 #include "cli/core/home/backup_label.h"
@@ -155,6 +156,11 @@ static int take_settings(const struct opened *o, struct fault *f)
 	return restore_settings(o->plain, o->staging.path, NULL, f);
 }
 
+const char *opened_files(const struct opened *o)
+{
+	return o->is_sealed ? o->plain : o->staging.path;
+}
+
 int opened_open(struct opened *o, struct fault *f)
 {
 	char data[PATH_MAX];
@@ -165,6 +171,8 @@ int opened_open(struct opened *o, struct fault *f)
 	const uint64_t bytes = o->is_sealed ? made_size(o->backup, SEALED_BACKUP) : 0;
 	if (staging_open(&o->staging, o->home, bytes, f) < 0 || take_keys(o, f) < 0
 	    || (o->is_sealed && decrypt(o, f) < 0) || (o->backup && take_settings(o, f) < 0))
+		return -1;
+	if (o->backup && old_archive_extract(o->plain, opened_files(o), f) < 0)
 		return -1;
 	if (o->has_unsealed)
 		o->sealed = sealed_keys_count(o->staging.path);

@@ -24,7 +24,7 @@ struct opened {
 	/* These are the results. The staging directory has the layout of a home: tracd.conf,
 	 * authority.vkey, keys/ and private/, as far as they are known. */
 	struct staging staging;
-	char plain[PATH_MAX]; /* The backup's databases and archive are here, not encrypted. */
+	char plain[PATH_MAX]; /* The backup's databases are here, not encrypted. */
 	bool is_sealed;
 	struct recovery_code code; /* It is set if is_sealed or is_code_typed. */
 	bool is_code_typed;
@@ -35,6 +35,8 @@ struct opened {
 /* Call opened_close() in every case. */
 int opened_open(struct opened *o, struct fault *f);
 void opened_close(struct opened *o);
+/* Returns the directory to pass to home_files_restore(). */
+const char *opened_files(const struct opened *o);
 
 /* Returns false if the attachments of that backup need another code. Otherwise sets *code, to NULL
  * if they are not encrypted. */

@@ -16,6 +16,7 @@
 #include "store/private/copies.h"
 #include "store/private/key_check.h"
 #include "store/private/salvage.h"
+#include "store/upgrade/private_db.h"
 #include "store/upkeep/replay.h"
 
 /* Reads from the fence what this node signed last. The fence may be missing. */
@@ -146,7 +147,7 @@ static int repair_private(struct store_told *k, const char *store, bool confirme
 	const int lock = repair_lock_store(store, f);
 	if (lock < 0)
 		return -1;
-	const int rc = salvage_home(home, &s, f);
+	const int rc = salvage_home(home, upgrade_private_rows, &s, f);
 	close(lock);
 	if (rc < 0)
 		return -1;

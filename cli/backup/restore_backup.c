@@ -5,13 +5,14 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_dated.h"
 #include "cli/backup/backup_write.h"
+#include "cli/backup/home_files.h"
 #include "cli/backup/restore_home.h"
 #include "cli/backup/restore_keys.h"
 #include "cli/backup/restore_removals.h"
 #include "cli/backup/restore_sealed.h"
+#include "cli/core/home/drive_files.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
@@ -91,7 +92,7 @@ static int make_home(struct restoring *k, struct fault *f)
 	return restore_home_mark(h, f);
 }
 
-/* Extracting the archive cannot be undone, so it is the last step. */
+/* Copying the other files cannot be undone, so it is the last step. */
 static int restore_rest(struct restoring *k, const struct backup *b, struct fault *f)
 {
 	char path[PATH_MAX];
@@ -103,7 +104,7 @@ static int restore_rest(struct restoring *k, const struct backup *b, struct faul
 	const int is_restored = private_restore(k->opened->plain, k->home, &k->target.made, f);
 	if (is_restored < 0 || (is_restored && undone_finish(&k->undone, k->home, k->from, f) < 0))
 		return -1;
-	return archive_restore(k->opened->plain, k->home, f);
+	return home_files_restore(opened_files(k->opened), k->home, f);
 }
 
 static void on_progress(void *ctx, uint64_t entries)
@@ -131,7 +132,7 @@ static int restore(struct context *c, struct restoring *k, struct backup *b, str
 	const char *plain = k->opened->plain;
 	if (made_path(plain, "data.mdb", file, f) < 0 || made_path(k->home, "store", store, f) < 0
 	    || made_path(k->home, "keys/sign.key.next", next, f) < 0
-	    || private_verify(plain, &k->counts, f) < 0 || archive_check(plain, f) < 0
+	    || private_verify(plain, &k->counts, f) < 0
 	    || make_home(k, f) < 0 || home_read_open(k->home, &h, &keyless, f) < 0)
 		return -1;
 	*b = (struct backup){
@@ -245,7 +246,7 @@ static bool warn_of_key(const struct context *c)
 
 int restore_finish(const struct context *c, bool is_complete, struct fault *f)
 {
-	const int started = service_set_up(c, is_complete ? START_IN_TERMINAL : START_NEVER, f);
+	const int started = service_set_up(c, is_complete, f);
 	if (started == 0 && !c->json && !c->quiet)
 		service_print_start(c);
 	return started < 0 ? -1 : 0;
@@ -297,14 +298,14 @@ static int replace_private(struct restoring *k, const struct home *h, char aside
 		return fault_set(f, FAULT_REFUSED, "this backup belongs to another node");
 	if (opened_open(k->opened, f) < 0 || made_path(plain, "data.mdb", file, f) < 0 ||
 	    store_backup_weigh(&h->self.key, file, &weight, f) < 0 ||
-	    private_verify(plain, &k->counts, f) < 0 || archive_check(plain, f) < 0 ||
+	    private_verify(plain, &k->counts, f) < 0 ||
 	    restore_home_begin(&k->target, f) < 0 || copy_attachments(k, f) < 0 ||
 	    private_replace(plain, k->home, &k->target.made, aside, f) < 0)
 		return -1;
 	/* a later failure must not undo the new database */
 	made_keep(&k->target.made);
 	if (undone_finish(&k->undone, k->home, k->from, f) < 0 ||
-	    archive_restore(plain, k->home, f) < 0 ||
+	    home_files_restore(opened_files(k->opened), k->home, f) < 0 ||
 	    restore_home_note_entries(&k->target, weight.own_entries, f) < 0)
 		return -1;
 	return restore_home_commit(&k->target, k->opened, f);

@@ -1,7 +1,6 @@
 /* trac restore --check: verifies a backup before it is needed. */
 #include <stdio.h>
 
-#include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_write.h"
 #include "cli/backup/restore_backup.h"
 #include "cli/core/home/home.h"
@@ -74,8 +73,7 @@ static int check_look(struct rehearsal *k, struct fault *f)
 	if (attachments_look(&k->attachments, folder, f) < 0)
 		return -1;
 	manifest_report_missing(k->from, k->from, on_damaged, k);
-	const char *plain = k->opened->plain;
-	return private_verify(plain, &k->counts, f) < 0 ? -1 : archive_check(plain, f);
+	return private_verify(k->opened->plain, &k->counts, f);
 }
 
 static void print_text(const struct rehearsal *k)

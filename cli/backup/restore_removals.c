@@ -13,15 +13,16 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
 #include "cli/terminal/wrap.h"
+#include "proto/calendar/civil.h"
 #include "proto/event/event.h"
 #include "store/private/tokens.h"
-
-#define DAY_MS INT64_C(86400000)
+#include "store/upgrade/private_db.h"
 
 void undone_begin(struct undone_removals *u, const char *home, bool is_log_kept)
 {
 	struct fault ignored;
 	*u = (struct undone_removals){ .tokens = json_array(), .is_log_kept = is_log_kept };
+	upgrade_private_db(home, &ignored);
 	struct private_db *db = private_open(home, PRIVATE_READ, &ignored);
 	if (db)
 		removals_list(db, &u->known, &ignored);

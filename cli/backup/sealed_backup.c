@@ -96,13 +96,17 @@ static int unpack(struct span message, enum sealed_part part, const char *to, st
 	const char *name = (const char *)message.data;
 	const size_t head = strnlen(name, message.size) + 1;
 	char path[PATH_MAX];
-	if (head > message.size || !is_data_file(name))
+	if (head > message.size)
+		return 0;
+	const bool is_home_file = text_starts_with(name, HOME_FILES "/");
+	if (!is_home_file && !is_data_file(name))
 		return sealed_keys_unpack(message, to, f);
 	if (part == SEALED_KEYS_ONLY)
 		return 1;
-	if (made_path(to, name, path, f) < 0)
-		return -1;
-	return made_append(path, (struct span){ message.data + head, message.size - head }, f);
+	const struct span content = { message.data + head, message.size - head };
+	if (is_home_file)
+		return home_files_unpack(name, content, to, f);
+	return made_path(to, name, path, f) < 0 ? -1 : made_append(path, content, f);
 }
 
 /* With `to` NULL, the file is only verified. */
@@ -130,19 +134,12 @@ int sealed_backup_extract(const char *path, const struct recovery_code *code, en
 
 static int pack(struct sealed *stream, const char *folder, const char *name, struct fault *f)
 {
-	uint8_t message[SEALED_BYTES_MAX];
 	char path[PATH_MAX];
-	const size_t head = strlen(name) + 1;
 	FILE *file = made_path(folder, name, path, f) < 0 ? NULL : made_open(path, O_RDONLY, f);
 	if (!file)
 		return -1;
-	memcpy(message, name, head);
-	int rc = 0;
-	while (rc == 0 && !feof(file)) {
-		const size_t got = fread(message + head, 1, sizeof message - head, file);
-		rc = ferror(file) ? folder_fault(f, path, "cannot be read")
-				  : sealed_add(stream, (struct span){ message, head + got }, f);
-	}
+	const struct span head = { (const uint8_t *)name, strlen(name) + 1 };
+	const int rc = sealed_add_file(stream, head, file, path, f);
 	fclose(file);
 	return rc;
 }
@@ -158,6 +155,8 @@ static int write_stream(struct sealing_backup *s, FILE *file, struct fault *f)
 		if (made_exists(s->staged, data_file[i]))
 			rc = pack(stream, s->staged, data_file[i], f);
 	}
+	if (rc == 0)
+		rc = home_files_pack(stream, s->home, s->left_out, s->ctx, f);
 	if (rc == 0)
 		rc = sealed_end(stream, f);
 	sealed_free(stream);

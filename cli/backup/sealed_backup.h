@@ -6,20 +6,22 @@
  *	the line "end", which reveals a truncated file without the code.
  *
  * Each message of the stream is a file name, a NUL, and the next part of that file. The settings
- * and the keys come first.
+ * and the keys come first, and the files of home_files.h last.
  */
 #ifndef TRAC_BACKUP_SEALED_BACKUP_H
 #define TRAC_BACKUP_SEALED_BACKUP_H
 
-#include "cli/backup/backup_made.h"
+#include "cli/backup/home_files.h"
 #include "store/files/recovery.h"
 
 struct sealing_backup {
 	const struct recovery_code *code;
 	struct span text;   /* The label and the description. */
-	const char *home;   /* The settings and the keys come from here. */
-	const char *staged; /* The databases and the archive come from here, if they exist. */
-	unsigned keys;      /* The result is the number of keys. */
+	const char *home;   /* The settings, the keys and the other files come from here. */
+	const char *staged; /* The databases come from here, if they exist. */
+	home_file_left_out *left_out;
+	void *ctx;
+	unsigned keys; /* The result is the number of keys. */
 };
 
 /* Writes the file, flushes it to its disk, and reads it back. */

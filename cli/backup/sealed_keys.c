@@ -14,6 +14,7 @@
 #include "cli/backup/secret.h"
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
+#include "daemon/common/random.h"
 #include "store/files/folder.h"
 #include "store/files/owner.h"
 

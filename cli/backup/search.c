@@ -6,10 +6,11 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_dated.h"
 #include "cli/backup/backup_private.h"
+#include "cli/backup/old_archive.h"
 #include "cli/backup/sealed_keys.h"
+#include "cli/core/home/drive_files.h"
 #include "cli/core/home/drives.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
@@ -129,7 +130,7 @@ static void walk_around(struct places *all, const char *directory)
 
 static bool read_node(const struct place *p, struct home *out)
 {
-	return p->has_backup && archive_read_node(p->path, out, &(struct fault){ 0 }) == 0;
+	return p->has_backup && backup_read_node(p->path, out, &(struct fault){ 0 }) == 0;
 }
 
 static bool is_same_node(const struct place *a, const struct home *of_a, const struct place *b,
@@ -146,7 +147,7 @@ static int identify(const struct places *all, const char *directory, struct home
 	const struct place *first = NULL;
 	struct home other;
 	const char *own = dated_previous(directory, NULL, last) ? last : directory;
-	if (backup_find_data(own, data) && archive_read_node(own, node, f) == 0)
+	if (backup_find_data(own, data) && backup_read_node(own, node, f) == 0)
 		return 1;
 	for (unsigned i = 0; i < all->count; i++) {
 		const struct place *p = &all->place[i];
@@ -194,8 +195,7 @@ static bool is_readable(const char *folder)
 	return home_path(folder, "data.mdb", store)
 	       && home_read_keyless(folder, &node, &ignored) == 0
 	       && store_backup_look(&b, store, &ignored) == 0
-	       && private_verify(folder, &counts, &ignored) == 0
-	       && (archive_check(folder, &ignored) == 0 || ignored.code == FAULT_CONFIG);
+	       && private_verify(folder, &counts, &ignored) == 0 && !old_archive_is_damaged(folder);
 }
 
 static void describe(struct found_backup *b, const char *path, const struct home *node)

@@ -8,10 +8,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/backup/backup_archive.h"
 #include "cli/backup/backup_attachments.h"
 #include "cli/backup/sealed_backup.h"
 #include "cli/backup/sealed_keys.h"
+#include "cli/core/home/drive_files.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
 #include "cli/core/output/program.h"

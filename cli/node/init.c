@@ -29,6 +29,7 @@
 #include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "daemon/common/random.h"
 #include "proto/base/limits.h"
 #include "proto/event/kind.h"
 #include "proto/ident/code.h"
@@ -912,8 +913,7 @@ static int create_home(struct plan *p, struct context *c, const struct arguments
 	    plan_make(p, c->home, keys != NULL, f) < 0)
 		return -1;
 	const bool offers = asks || (!given(a, "yes") && person_typed_command(c->out));
-	const enum service_start start = p->standalone && !keys ? START_ALWAYS : START_IN_TERMINAL;
-	const int started = service_set_up(c, start, f);
+	const int started = service_set_up(c, true, f);
 	if (print_made(c, p, keys ? HOME_RESTORED : HOME_CREATED, started != 0, f) < 0 ||
 	    (!keys && recovery_welcome(c, offers, f) < 0))
 		return -1;

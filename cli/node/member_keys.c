@@ -22,6 +22,7 @@
 #include "cli/terminal/person.h"
 #include "cli/terminal/verb.h"
 #include "cli/terminal/wrap.h"
+#include "daemon/common/random.h"
 #include "proto/members/registry.h"
 #include "proto/members/request.h"
 #include "proto/note/note.h"

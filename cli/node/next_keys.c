@@ -10,6 +10,7 @@
 #include "cli/core/client/client.h"
 #include "cli/core/output/clock.h"
 #include "cli/node/await.h"
+#include "daemon/common/random.h"
 #include "proto/wire/unpack.h"
 #include "store/files/keyfile.h"
 #include "store/files/owner.h"

@@ -5,6 +5,7 @@
 
 #include "cli/core/output/clock.h"
 #include "cli/workshop/admin/admin.h"
+#include "daemon/common/random.h"
 #include "proto/base/keyed_hash.h"
 
 int main(int argc, char **argv)

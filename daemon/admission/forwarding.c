@@ -318,7 +318,8 @@ static int forwarding_begin(struct admission *self, const struct member *m, stru
 		forwarding_drop(self, a);
 	*a = (struct asked){ .member = *m, .size = request.size };
 	memcpy(a->request, request.data, request.size);
-	if (random_fill(&a->nonce, sizeof a->nonce, f) < 0 || forwarding_keep(self, a, f) < 0)
+	random_bytes(&a->nonce, sizeof a->nonce);
+	if (forwarding_keep(self, a, f) < 0)
 		return -1;
 	a->used = true;
 	applicants_drop(self, m->name);
@@ -462,9 +463,8 @@ int forwarding_create(struct admission *self, struct fault *f)
 	if (forwarding_open(self, f) < 0)
 		return -1;
 	for (unsigned i = 0; i < PETITIONS_MAX; i++) {
-		if (p->asked[i].used
-		    && random_fill(&p->asked[i].nonce, sizeof p->asked[i].nonce, f) < 0)
-			return -1;
+		if (p->asked[i].used)
+			random_bytes(&p->asked[i].nonce, sizeof p->asked[i].nonce);
 	}
 	turn_in(self, TURN_MS);
 	return 0;

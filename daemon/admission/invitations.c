@@ -18,6 +18,7 @@
 #include "daemon/common/log.h"
 #include "daemon/common/random.h"
 #include "proto/base/shell.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/event.h"
 #include "proto/members/invitation.h"
@@ -28,7 +29,6 @@
 
 #define FOLDER "invitations"
 #define FILE_BYTES_MAX 1024
-#define DAY_MS (INT64_C(24) * 3600 * 1000)
 /* An invitation is kept after it has expired, so that its holder learns why it is refused. */
 #define KEPT_MS (INVITATION_VALID_MS + 30 * DAY_MS)
 
@@ -381,11 +381,11 @@ static const struct record *create_invitation(struct admission *self, const Trac
 	in.has_role = in.has_created_ms = true;
 	in.role = terms->role;
 	in.created_ms = clock_wall_ms();
+	random_bytes(token.secret, sizeof token.secret);
 	const bool failed =
 		(q->rejoin ? bind_to_member(self, &in, f) : check_terms(self, &in, f)) < 0
 		|| find_address(self, token.address, f) < 0 || make_room(self, all, f) < 0
 		|| replication_link_key(self->replication, token.node_key, f) < 0
-		|| random_fill(token.secret, sizeof token.secret, f) < 0
 		|| invitation_keys(&token, secret, r.key, f) < 0
 		|| save_record(all, &r, &in, f) < 0;
 	if (!failed)

@@ -399,8 +399,7 @@ static struct fetch *transfer_begin(struct attachments *self, const struct hash 
 			  TRANSFERS_MAX);
 		return NULL;
 	}
-	if (random_fill(&fresh.nonce, sizeof fresh.nonce, f) < 0)
-		return NULL;
+	random_bytes(&fresh.nonce, sizeof fresh.nonce);
 	snprintf(fresh.member, sizeof fresh.member, "%s", member);
 	if (is_same(slot, name, member) && slot->next > 0
 	    && slot->next == attachments_held(self, name)) {

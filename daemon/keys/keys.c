@@ -168,8 +168,7 @@ int keys_encrypt(const struct keys *self, char use, struct span plain, struct bu
 	uint8_t *sealed = buffer_grow(out, plain.size + HASH_KEY_OVERHEAD);
 	if (!sealed)
 		return buffer_check(out, FAULT_WORDS("the text"), f);
-	if (random_salt(sealed, HASH_KEY_INPUT_SIZE, f) < 0)
-		return -1;
+	random_salt(sealed, HASH_KEY_INPUT_SIZE);
 	hash_key_encrypt(self->hash_key, use, plain, sealed);
 	return 0;
 }

@@ -219,8 +219,8 @@ int journaling_create(struct ledger *self, struct fault *f)
 	const bool has_mark = identity_read_journal(t, &j->sequence)
 			      || identity_read_saved(t, &j->sequence);
 	txn_abort(t);
-	if (!has_mark && random_fill(&j->sequence, sizeof j->sequence, f) < 0)
-		return -1;
+	if (!has_mark)
+		random_bytes(&j->sequence, sizeof j->sequence);
 	return recover(self, f);
 }
 

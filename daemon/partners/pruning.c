@@ -349,9 +349,7 @@ static bool ask_pieces(struct showing *s)
 	Trac__ShowRange range[SHOW_RANGES_MAX], *pointer[SHOW_RANGES_MAX];
 	Trac__ShowRequest show = TRAC__SHOW_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
-	struct fault f;
-	if (random_fill(s->key, sizeof s->key, &f) < 0)
-		return false;
+	random_bytes(s->key, sizeof s->key);
 	for (unsigned i = 0; i < s->pieces; i++) {
 		trac__show_range__init(&range[i]);
 		range[i].origin = (char *)s->piece[i].origin;

@@ -277,8 +277,9 @@ int commitments_draw(struct privacy *self, uint8_t token[TOKEN_SIZE], struct fau
 	struct commitments *c = self->commitments;
 	char name[FILE_NAME_SIZE];
 	int fd;
-	if (check_room(c, f) < 0 || random_fill(token, TOKEN_SIZE, f) < 0)
+	if (check_room(c, f) < 0)
 		return -1;
+	random_bytes(token, TOKEN_SIZE);
 	file_name(token, name);
 	fd = openat(c->folder, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
@@ -303,8 +304,7 @@ static int append_key(struct key_file *k, const uint8_t event[EVENT_ID_SIZE], st
 				 "another",
 				 TOKEN_KEYS_MAX);
 	memcpy(at, event, EVENT_ID_SIZE);
-	if (random_fill(at + EVENT_ID_SIZE, HMAC_KEY_SIZE, f) < 0)
-		return -1;
+	random_bytes(at + EVENT_ID_SIZE, HMAC_KEY_SIZE);
 	memcpy(at + EVENT_ID_SIZE, marking, sizeof marking);
 	if (folder_write(k->fd, (struct span){ at, RECORD_SIZE }, offset) < 0 || fsync(k->fd) < 0)
 		return folder_fault(f, FOLDER,

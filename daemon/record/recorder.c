@@ -162,8 +162,7 @@ int record_add_salt(size_t size, struct buffer *b, struct fault *f)
 				 "the event has %zu bytes: at most %zu fit into an "
 				 "entry of the log",
 				 size, ENTRY_SIZE_MAX - sizeof salt);
-	if (random_salt(salt + 3, SALT_SIZE - 1, f) < 0)
-		return -1;
+	random_salt(salt + 3, SALT_SIZE - 1);
 	write_bytes(b, salt, sizeof salt);
 	return 0;
 }
@@ -464,17 +463,19 @@ int record_own_entries(struct record *self, const struct span *entry, unsigned c
 	return 0;
 }
 
-int record_pack_own_event(struct record *self, Trac__Event *e, struct buffer *b, struct fault *f)
+int record_pack_own_event(struct record *self, const Trac__Event *draft, struct buffer *b,
+			  struct fault *f)
 {
+	Trac__Event e = *draft;
 	uint8_t id[EVENT_ID_SIZE];
-	if (!e->has_id && random_fill(id, sizeof id, f) < 0)
-		return -1;
-	if (!e->has_id)
-		e->id = (ProtobufCBinaryData){ sizeof id, id };
-	e->has_id = e->has_time_ms = e->has_zone_minutes = e->has_recorded_ms = true;
-	e->time_ms = e->recorded_ms = clock_wall_ms();
-	e->commune = (char *)self->settings->commune;
-	pack(e, b);
+	if (!e.has_id) {
+		random_bytes(id, sizeof id);
+		e.id = (ProtobufCBinaryData){ sizeof id, id };
+	}
+	e.has_id = e.has_time_ms = e.has_zone_minutes = e.has_recorded_ms = true;
+	e.time_ms = e.recorded_ms = clock_wall_ms();
+	e.commune = (char *)self->settings->commune;
+	pack(&e, b);
 	return record_add_salt(b->used, b, f);
 }
 

@@ -252,7 +252,7 @@ bool membership_may_be_outdated(const struct replication *self);
 
 /* --- questions.c --- */
 
-int asker_create(struct replication *self, struct fault *f);
+void asker_create(struct replication *self);
 void asker_destroy(struct replication *self);
 /* Passes a question or an answer to whoever waits for it. */
 void replication_deliver(struct replication *self, uint32_t link, const struct gossip *g);

@@ -106,7 +106,7 @@ static void on_members_changed(void *ctx)
 	rekey_follow(self);
 }
 
-int replication_prepare(struct replication *self, struct fault *f)
+void replication_prepare(struct replication *self)
 {
 	static const struct ledger_observer observer = {
 		.members_stored = on_members_stored,
@@ -115,11 +115,9 @@ int replication_prepare(struct replication *self, struct fault *f)
 	};
 	replication_create_gossip(self);
 	engine_create(self);
-	if (asker_create(self, f) < 0)
-		return -1;
+	asker_create(self);
 	ledger_observe(self->ledger, &observer, self);
 	epoch_follow(self);
-	return 0;
 }
 
 void replication_reload(struct replication *self)

@@ -38,7 +38,7 @@ struct replication_dependencies {
 struct replication *replication_create(const struct replication_dependencies *d, struct fault *f);
 void replication_destroy(struct replication *self);
 /* Creates the state machine. The ledger must be started. */
-int replication_prepare(struct replication *self, struct fault *f);
+void replication_prepare(struct replication *self);
 /* Starts tracd-net. */
 int replication_spawn_network(struct replication *self, struct fault *f);
 /* Gives the state machine the state of every stored log, and lets it begin. */

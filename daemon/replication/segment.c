@@ -43,19 +43,14 @@ int segment_seal(const struct replication *self, enum segment_readers readers, s
 {
 	const size_t size = body.size + LOCK_BYTES;
 	uint8_t *sealed = malloc(size), key[LOCK_KEY_SIZE];
-	int rc = -1;
 	buffer_reset(out);
-	rc = random_fill(key, sizeof key, f);
-	if (rc == 0) {
-		lock_make(key, body, sealed);
-		write_boxes(self, readers, key, out);
-		write_bytes(out, sealed, size);
-		explicit_bzero(key, sizeof key);
-	}
+	random_bytes(key, sizeof key);
+	lock_make(key, body, sealed);
+	write_boxes(self, readers, key, out);
+	write_bytes(out, sealed, size);
+	explicit_bzero(key, sizeof key);
 	free(sealed);
-	if (rc == 0)
-		rc = buffer_check(out, FAULT_WORDS("the file for the USB drive"), f);
-	return rc;
+	return buffer_check(out, FAULT_WORDS("the file for the USB drive"), f);
 }
 /* Returns the number of boxes, and leaves the reader at the first. */
 static uint32_t read_header(struct reader *r, struct span segment)

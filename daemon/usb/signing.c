@@ -51,8 +51,7 @@ static int number_renew(struct usb *self, uint64_t *number, struct fault *f)
 {
 	uint8_t bytes[sizeof *number];
 	do {
-		if (random_fill(number, sizeof *number, f) < 0)
-			return -1;
+		random_bytes(number, sizeof *number);
 	} while (*number == 0);
 	put_u64(bytes, *number);
 	const int rc = folder_put(watermark_directory(self->ledger), FILE_NAME,

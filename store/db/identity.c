@@ -8,9 +8,8 @@
  */
 #include "store/db/identity.h"
 
-#include <errno.h>
+#include <sodium.h>
 #include <string.h>
-#include <sys/random.h>
 
 #include "store/db/guard.h"
 
@@ -132,9 +131,7 @@ static int identity_create(struct txn *t, const char *path, struct identity *out
 	if (has_rows(t))
 		return fault_set(f, FAULT_INPUT, "database %s has rows but no format number. It is "
 				 "damaged, or was not created by tracd", path);
-	if (getrandom(out, sizeof *out, 0) != sizeof *out)
-		return fault_set(f, FAULT_IO, "cannot get random bytes for a new database: %s",
-				 strerror(errno));
+	randombytes_buf(out, sizeof *out);
 	identity_write(t, out);
 	format_write(t, STORE_FORMAT);
 	return 0;

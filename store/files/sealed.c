@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/files/folder.h"
+
 #define SEALED_HEAD "tracd keys 1\n"
 /* These costs are part of the format "tracd keys 1". */
 #define PASSES 3
@@ -95,6 +97,21 @@ static int sealed_push(struct sealed *s, struct span secret, uint8_t tag, struct
 int sealed_add(struct sealed *s, struct span secret, struct fault *f)
 {
 	return sealed_push(s, secret, 0, f);
+}
+
+int sealed_add_file(struct sealed *s, struct span head, FILE *from, const char *path,
+		    struct fault *f)
+{
+	uint8_t message[SEALED_BYTES_MAX];
+	memcpy(message, head.data, head.size);
+	while (!feof(from)) {
+		const size_t got = fread(message + head.size, 1, sizeof message - head.size, from);
+		if (ferror(from))
+			return folder_fault(f, path, "cannot be read");
+		if (sealed_add(s, (struct span){ message, head.size + got }, f) < 0)
+			return -1;
+	}
+	return 0;
 }
 
 int sealed_end(struct sealed *s, struct fault *f)

@@ -26,6 +26,9 @@ struct sealed *sealed_begin_with_key(FILE *to, const uint8_t key[SEALED_KEY_SIZE
 struct sealed *sealed_begin(FILE *to, const char *passphrase,
 			    const uint8_t salt[SEALED_SALT_SIZE], struct fault *f);
 int sealed_add(struct sealed *s, struct span secret, struct fault *f);
+/* Adds the rest of a file, in at least one message. Each begins with `head`. */
+int sealed_add_file(struct sealed *s, struct span head, FILE *from, const char *path,
+		    struct fault *f);
 int sealed_end(struct sealed *s, struct fault *f);
 
 struct sealed *sealed_open_with_key(FILE *from, const uint8_t key[SEALED_KEY_SIZE],

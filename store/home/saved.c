@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,11 +15,9 @@
 
 #include "proto/event/event.h"
 #include "proto/members/standalone.h"
+#include "store/files/disk.h"
 #include "store/files/recovery.h"
 #include "store/home/settings.h"
-
-/* A partition in a volume in an encrypted one, and some more. */
-#define LAYERS_MAX 8
 
 int saved_create_marker(const char *home, const char *name, struct fault *f)
 {
@@ -117,31 +114,18 @@ bool saved_restored_entries(const char *home, uint64_t *out)
 	return has;
 }
 
-/* The device below, as the kernel names it: the disk of a partition, the first part of a volume. */
-static bool find_below(dev_t *device)
+static bool find_disk(dev_t device, char out[PATH_MAX])
 {
-	char path[80], number[32] = "";
-	glob_t found;
-	const unsigned a = major(*device), b = minor(*device);
-	snprintf(path, sizeof path, "/sys/dev/block/%u:%u/partition", a, b);
-	const char *below = access(path, F_OK) == 0 ? "../dev" : "slaves/*/dev";
-	snprintf(path, sizeof path, "/sys/dev/block/%u:%u/%s", a, b, below);
-	FILE *file = glob(path, 0, NULL, &found) == 0 ? fopen(found.gl_pathv[0], "re") : NULL;
-	globfree(&found);
-	char *colon = file && fgets(number, sizeof number, file) ? strchr(number, ':') : NULL;
-	if (file)
-		fclose(file);
-	if (colon)
-		*device = makedev((unsigned)strtoul(number, NULL, 10),
-				  (unsigned)strtoul(colon + 1, NULL, 10));
-	return colon;
+	char path[64];
+	snprintf(path, sizeof path, "/sys/dev/block/%u:%u", major(device), minor(device));
+	return disk_find(path, out);
 }
 
-static dev_t disk_of(dev_t device)
+static bool share_disk(dev_t a, dev_t b)
 {
-	for (unsigned i = 0; i < LAYERS_MAX && find_below(&device); i++)
-		;
-	return device;
+	char disk[2][PATH_MAX];
+	return a == b
+	       || (find_disk(a, disk[0]) && find_disk(b, disk[1]) && !strcmp(disk[0], disk[1]));
 }
 
 /* Whether it lies in the memory of the machine, as /tmp does from Debian 13 on. */
@@ -165,5 +149,5 @@ bool saved_together(const char *home, const char *path)
 	/* each subvolume has a device of its own: half of the id is that of the whole */
 	if (at.f_type == BTRFS_SUPER_MAGIC && there.f_type == BTRFS_SUPER_MAGIC)
 		return at.f_fsid.__val[0] == there.f_fsid.__val[0];
-	return is_memory(b.st_dev, &there) || disk_of(a.st_dev) == disk_of(b.st_dev);
+	return is_memory(b.st_dev, &there) || share_disk(a.st_dev, b.st_dev);
 }

@@ -9,6 +9,7 @@
 #include "cli/core/output/lang.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/output/text.h"
+#include "daemon/common/random.h"
 #include "proto/base/array.h"
 #include "proto/base/shell.h"
 #include "proto/redaction/name.h"

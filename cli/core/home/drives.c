@@ -2,7 +2,6 @@
 #include "cli/core/home/drives.h"
 
 #include <dirent.h>
-#include <glob.h>
 #include <mntent.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,9 +9,7 @@
 #include <unistd.h>
 
 #include "cli/core/home/drive_files.h"
-
-/* An encrypted volume may be inside a logical volume, and so on. */
-#define LAYERS_MAX 8
+#include "store/files/disk.h"
 
 static FILE *open_mounts(void)
 {
@@ -38,49 +35,26 @@ static const struct mntent *next_drive(FILE *mounts)
 	return NULL;
 }
 
-/* Compares an attribute of a block device, or of the disk that contains this partition. */
-static bool has_attribute(const char *device, const char *attribute, const char *expected)
+static bool has_attribute(const char *disk, const char *attribute, const char *expected)
 {
-	static const char *const parent[] = { "", "../" };
-	bool has = false;
-	for (unsigned i = 0; !has && i < 2; i++) {
-		char path[PATH_MAX], value[16] = "";
-		snprintf(path, sizeof path, "/sys/class/block/%s/%s%s", device, parent[i],
-			 attribute);
-		FILE *file = fopen(path, "re");
-		if (!file)
-			continue;
-		has = fgets(value, sizeof value, file) && !strcmp(value, expected);
-		fclose(file);
-	}
+	char path[PATH_MAX], value[16] = "";
+	FILE *file = home_path(disk, attribute, path) ? fopen(path, "re") : NULL;
+	if (!file)
+		return false;
+	const bool has = fgets(value, sizeof value, file) && !strcmp(value, expected);
+	fclose(file);
 	return has;
-}
-
-/* Replaces the name of a mapped device, such as dm-0, with that of the device below it. */
-static bool descend(char device[NAME_MAX + 1])
-{
-	char pattern[PATH_MAX];
-	glob_t found;
-	snprintf(pattern, sizeof pattern, "/sys/class/block/%s/slaves/*", device);
-	const bool has_lower = glob(pattern, 0, NULL, &found) == 0;
-	if (has_lower)
-		snprintf(device, NAME_MAX + 1, "%s", strrchr(found.gl_pathv[0], '/') + 1);
-	globfree(&found);
-	return has_lower;
 }
 
 /* The kernel does not set the flag "removable" for a card in a built-in reader. */
 static bool is_removable(const char *source)
 {
-	char resolved[PATH_MAX], device[NAME_MAX + 1];
+	char resolved[PATH_MAX], device[PATH_MAX], disk[PATH_MAX];
 	const char *slash = strrchr(realpath(source, resolved) ? resolved : source, '/');
-	if (!slash)
+	if (!slash || !home_path("/sys/class/block", slash + 1, device) || !disk_find(device, disk))
 		return false;
-	snprintf(device, sizeof device, "%s", slash + 1);
-	for (unsigned i = 0; i < LAYERS_MAX && descend(device); i++)
-		;
-	return has_attribute(device, "removable", "1\n")
-	       || has_attribute(device, "device/type", "SD\n");
+	return has_attribute(disk, "removable", "1\n")
+	       || has_attribute(disk, "device/type", "SD\n");
 }
 
 static bool has_been_used(const char *mount_point)

@@ -4,6 +4,7 @@
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
+#include "daemon/common/random.h"
 
 void home_note_erasure(const char *home)
 {

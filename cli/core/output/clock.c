@@ -2,10 +2,10 @@
 #include "cli/core/output/clock.h"
 
 #include <limits.h>
-#include <sodium.h>
 #include <stdio.h>
 #include <time.h>
 
+#include "daemon/common/random.h"
 #include "proto/calendar/commune.h"
 
 static char node_commune[COMMUNE_SIZE + 1];
@@ -48,11 +48,6 @@ int clock_machine_zone(int64_t ms)
 	time_t seconds = (time_t)(ms / 1000);
 	struct tm local;
 	return localtime_r(&seconds, &local) ? (int)(local.tm_gmtoff / 60) : 0;
-}
-
-void random_bytes(void *to, size_t size)
-{
-	randombytes_buf(to, size);
 }
 
 void random_event_id(int64_t now_ms, uint8_t id[EVENT_ID_SIZE])

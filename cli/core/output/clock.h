@@ -1,4 +1,4 @@
-/* The only source of time and random numbers in trac. */
+/* The only source of time in trac. */
 #ifndef TRAC_OUTPUT_CLOCK_H
 #define TRAC_OUTPUT_CLOCK_H
 
@@ -18,7 +18,6 @@ int clock_zone(int64_t ms);
 int clock_zone_of_local(int64_t local_ms);
 /* The offset of the machine's zone. Versions up to 1.3.0 used it in the ids of imported rows. */
 int clock_machine_zone(int64_t ms);
-void random_bytes(void *to, size_t size);
 /* Makes a UUIDv7: 48 bits of milliseconds, then random bits. */
 void random_event_id(int64_t now_ms, uint8_t id[EVENT_ID_SIZE]);
 

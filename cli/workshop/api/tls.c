@@ -16,6 +16,7 @@
 
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
+#include "daemon/common/random.h"
 
 #define DAY_S (24L * 3600)
 /* A certificate is replaced this long before it expires. */

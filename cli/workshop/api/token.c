@@ -11,6 +11,7 @@
 #include "cli/terminal/rows.h"
 #include "cli/terminal/wrap.h"
 #include "cli/workshop/api/token_usage.h"
+#include "daemon/common/random.h"
 #include "store/private/tokens.h"
 
 static struct private_db *open_tokens(const char *home, enum private_mode mode, struct fault *f)

@@ -17,6 +17,7 @@
 #include "cli/core/output/files.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/import/import.h"
+#include "daemon/common/random.h"
 #include "proto/base/character.h"
 
 #define PREFIX "drop-"

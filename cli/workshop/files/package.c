@@ -1,9 +1,8 @@
-/* Unpacks the XML files of a workbook with libzip and parses them with Expat. */
+/* Unpacks the XML files of a workbook with libzip and parses them. */
 #include "cli/workshop/files/package.h"
 
 #include <ctype.h>
 #include <errno.h>
-#include <expat.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -15,15 +14,6 @@
 
 struct package {
 	zip_t *zip;
-};
-
-struct parse {
-	XML_Parser parser;
-	const struct part_reader *reader;
-	struct fault *f;
-	size_t silent;                  /* bytes since Expat last told anything */
-	unsigned depth;                 /* open elements */
-	bool refused;
 };
 
 struct package *package_open(FILE *file, struct fault *f)
@@ -109,106 +99,67 @@ bool part_boolean(const char **attribute, const char *name, bool other)
 	return text ? !strcmp(text, "1") || !strcmp(text, "true") : other;
 }
 
-static void package_take(struct parse *p, int rc)
+/* Returns 0 for XML_GOOD. */
+static int refuse_part(enum xml_status status, const char *part, struct fault *f)
 {
-	if (rc == 0 || p->refused)
-		return;
-	p->refused = true;
-	XML_StopParser(p->parser, XML_FALSE);
-}
-
-static void on_start(void *ctx, const XML_Char *name, const XML_Char **attribute)
-{
-	struct parse *p = ctx;
-	p->silent = 0;
-	if (++p->depth > PART_DEPTH_MAX && !p->refused)
-		package_take(p, fault_set(p->f, FAULT_INPUT, "the workbook's XML is nested deeper than "
-					  "the limit of %d levels: save the workbook again",
-					  PART_DEPTH_MAX));
-	if (!p->refused)
-		package_take(p, p->reader->start(p->reader->ctx, local(name), attribute, p->f));
-}
-
-static void on_end(void *ctx, const XML_Char *name)
-{
-	struct parse *p = ctx;
-	p->silent = 0;
-	p->depth--;
-	if (!p->refused && p->reader->end)
-		package_take(p, p->reader->end(p->reader->ctx, local(name), p->f));
-}
-
-static void on_text(void *ctx, const XML_Char *text, int size)
-{
-	struct parse *p = ctx;
-	p->silent = 0;
-	if (!p->refused && p->reader->text)
-		package_take(p, p->reader->text(p->reader->ctx, text, (size_t)size, p->f));
-}
-
-static void on_doctype(void *ctx, const XML_Char *name, const XML_Char *system,
-		       const XML_Char *public, int internal)
-{
-	struct parse *p = ctx;
-	(void)name;
-	(void)system;
-	(void)public;
-	(void)internal;
-	package_take(p, fault_set(p->f, FAULT_INPUT,
-		"the workbook contains an XML DOCTYPE, which is not allowed. Save it again with a "
-		"spreadsheet program"));
+	switch (status) {
+	case XML_GOOD:
+		return 0;
+	case XML_STOPPED:
+		return -1;
+	case XML_HAS_DOCTYPE:
+		return fault_set(f, FAULT_INPUT,
+			"the workbook contains an XML DOCTYPE, which is not allowed. Save it again with a "
+			"spreadsheet program");
+	case XML_TOO_DEEP:
+		return fault_set(f, FAULT_INPUT, "the workbook's XML is nested deeper than "
+				 "the limit of %d levels: save the workbook again", XML_DEPTH_MAX);
+	case XML_TAG_TOO_LONG:
+		return fault_set(f, FAULT_INPUT,
+			"the part %.100s of the workbook contains an XML tag that is too "
+			"long. Save the workbook again", part);
+	case XML_INVALID:
+		break;
+	}
+	return fault_set(f, FAULT_INPUT, "%.100s is damaged: save the workbook again", part);
 }
 
 /* declared: the unpacked size that the archive states. libzip does not enforce it. */
-static int parse(struct parse *p, zip_file_t *in, const char *part, uint64_t declared)
+static int parse(struct xml_parser *p, zip_file_t *in, const char *part, uint64_t declared,
+		 struct fault *f)
 {
-	char block[BLOCK];
+	uint8_t block[BLOCK];
 	uint64_t size = 0;
 	zip_int64_t got;
 	if (declared > PART_BYTES_MAX)
-		return fault_set(p->f, FAULT_INPUT, "the part %.100s of the workbook exceeds the "
-						    "limit of 1 GB when unpacked. Split the list",
-						    part);
+		return fault_set(f, FAULT_INPUT, "the part %.100s of the workbook exceeds the "
+						 "limit of 1 GB when unpacked. Split the list", part);
 	do {
 		got = zip_fread(in, block, sizeof block);
 		if (got < 0 || (uint64_t)got > declared - size)
-			return fault_set(p->f, FAULT_INPUT, "%.100s is damaged: save the workbook again",
-					 part);
+			return refuse_part(XML_INVALID, part, f);
 		size += (uint64_t)got;
-		p->silent += (size_t)got;
-		if (p->silent > PART_TAG_MAX)
-			return fault_set(p->f, FAULT_INPUT,
-				"the part %.100s of the workbook contains an XML tag that is too "
-				"long. Save the workbook again", part);
-		if (XML_Parse(p->parser, block, (int)got, got == 0) != XML_STATUS_OK)
-			return p->refused ? -1
-				: fault_set(p->f, FAULT_INPUT, "%.100s is damaged: save the workbook "
-					    "again", part);
+		const struct span bytes = { block, (size_t)got };
+		if (refuse_part(xml_parse(p, bytes, got == 0), part, f) < 0)
+			return -1;
 	} while (got);
 	return 0;
 }
 
-int package_read(struct package *p, const char *part, const struct part_reader *r,
-		 struct fault *f)
+int package_read(struct package *p, const char *part, const struct xml_reader *r, struct fault *f)
 {
-	struct parse x = { .parser = XML_ParserCreate(NULL), .reader = r, .f = f };
 	const zip_int64_t index = locate(p, part);
-	zip_file_t *in = index < 0 ? NULL : zip_fopen_index(p->zip, (zip_uint64_t)index, 0);
 	zip_stat_t entry;
-	int rc;
-	if (!in || zip_stat_index(p->zip, (zip_uint64_t)index, 0, &entry) < 0)
-		rc = fault_set(f, FAULT_INPUT, "cannot read %.100s in the workbook, which is "
-					       "damaged or has a password. Save it again without a "
-					       "password", part);
-	else {
-		XML_SetUserData(x.parser, &x);
-		XML_SetElementHandler(x.parser, on_start, on_end);
-		XML_SetCharacterDataHandler(x.parser, on_text);
-		XML_SetStartDoctypeDeclHandler(x.parser, on_doctype);
-		rc = parse(&x, in, part, entry.size);
-	}
-	if (in)
-		zip_fclose(in);
-	XML_ParserFree(x.parser);
+	const bool is_listed = index >= 0
+			       && zip_stat_index(p->zip, (zip_uint64_t)index, 0, &entry) == 0;
+	zip_file_t *in = is_listed ? zip_fopen_index(p->zip, (zip_uint64_t)index, 0) : NULL;
+	if (!in)
+		return fault_set(f, FAULT_INPUT, "cannot read %.100s in the workbook, which is "
+						 "damaged or has a password. Save it again without a "
+						 "password", part);
+	struct xml_parser *parser = xml_parser_create(r, false, f);
+	const int rc = parse(parser, in, part, entry.size, f);
+	xml_parser_free(parser);
+	zip_fclose(in);
 	return rc;
 }

@@ -1,7 +1,6 @@
 /*
  * The XML files in a workbook, which is a ZIP archive. They are unpacked and parsed piece
- * by piece and never held as a whole. A document type is refused, so that no entity can
- * expand.
+ * by piece and never held as a whole.
  */
 #ifndef TRAC_FILES_PACKAGE_H
 #define TRAC_FILES_PACKAGE_H
@@ -9,35 +8,19 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "proto/base/fault.h"
+#include "cli/workshop/files/xml.h"
 
 /* The most that one file of a workbook may unpack to: a sheet of 1,048,576 rows, the most that
  * Excel and LibreOffice have, with 1,000 bytes for each row. A ZIP bomb ends here. */
 #define PART_BYTES_MAX (1048576ull * 1000)
 
-/* The longest tag, with its attributes: no cell is longer. Expat reads an unfinished one again with
- * each block, so that one of a megabyte would take hours. */
-#define PART_TAG_MAX (128 * 1024)
-
-/* Spreadsheet programs nest elements about 15 deep. Expat needs memory for each open element. */
-#define PART_DEPTH_MAX 256
-
 struct package;
-
-/* What to do with an XML file. Names and attributes come without their prefix. -1 ends it. */
-struct part_reader {
-	int (*start)(void *ctx, const char *name, const char **attribute, struct fault *f);
-	int (*end)(void *ctx, const char *name, struct fault *f);                /* may be NULL */
-	int (*text)(void *ctx, const char *text, size_t size, struct fault *f);   /* may be NULL */
-	void *ctx;
-};
 
 /* file stays open and must not be read meanwhile. NULL: not a ZIP archive. */
 struct package *package_open(FILE *file, struct fault *f);
 void package_close(struct package *p);
 bool package_has(struct package *p, const char *part);
-int package_read(struct package *p, const char *part, const struct part_reader *r,
-		 struct fault *f);
+int package_read(struct package *p, const char *part, const struct xml_reader *r, struct fault *f);
 
 /* The value of an attribute; NULL: none. */
 const char *part_attribute(const char **attribute, const char *name);

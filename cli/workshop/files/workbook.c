@@ -15,7 +15,7 @@ static int manifest_start(void *ctx, const char *name, const char **attribute, s
 static bool has_password(struct package *p)
 {
 	bool is_encrypted = false;
-	const struct part_reader r = { manifest_start, NULL, NULL, &is_encrypted };
+	const struct xml_reader r = { manifest_start, NULL, NULL, &is_encrypted };
 	struct fault ignored;
 	package_read(p, "META-INF/manifest.xml", &r, &ignored);
 	return is_encrypted;

@@ -84,7 +84,7 @@ static int related_start(void *ctx, const char *name, const char **attribute, st
 static void layout_find(struct package *p, struct layout *out)
 {
 	struct related r = { "officeDocument", "", "xl/workbook.xml" };
-	const struct part_reader relations = { related_start, NULL, NULL, &r };
+	const struct xml_reader relations = { related_start, NULL, NULL, &r };
 	struct fault ignored;           /* without relationships, the part has its usual name */
 	if (!package_has(p, r.part))
 		package_read(p, "_rels/.rels", &relations, &ignored);
@@ -106,8 +106,8 @@ bool xlsx_is_workbook(struct package *p)
 int xlsx_sheets(struct package *p, struct source *s, struct fault *f)
 {
 	struct sheet_search search = { .source = s };
-	const struct part_reader sheets = { sheet_start, NULL, NULL, s };
-	const struct part_reader relations = { relation_start, NULL, NULL, &search };
+	const struct xml_reader sheets = { sheet_start, NULL, NULL, s };
+	const struct xml_reader relations = { relation_start, NULL, NULL, &search };
 	layout_find(p, &search.layout);
 	if (package_read(p, search.layout.book, &sheets, f) < 0)
 		return -1;
@@ -115,12 +115,12 @@ int xlsx_sheets(struct package *p, struct source *s, struct fault *f)
 }
 
 /* Reads the part of that type, if there is one. Without a relationship it has its usual name. */
-static int read_related(struct package *p, const char *type, const struct part_reader *reader,
+static int read_related(struct package *p, const char *type, const struct xml_reader *reader,
 			struct fault *f)
 {
 	struct layout l;
 	struct related r = { .type = type, .directory = l.directory };
-	const struct part_reader relations = { related_start, NULL, NULL, &r };
+	const struct xml_reader relations = { related_start, NULL, NULL, &r };
 	layout_find(p, &l);
 	snprintf(r.part, sizeof r.part, "%.200s%s.xml", l.directory, type);
 	if (package_read(p, l.relations, &relations, f) < 0)
@@ -246,8 +246,8 @@ static int workbook_start(void *ctx, const char *name, const char **attribute, s
 
 static int styles_read(struct package *p, struct styles *s, struct fault *f)
 {
-	const struct part_reader styles = { styles_start, styles_end, NULL, s };
-	const struct part_reader workbook = { workbook_start, NULL, NULL, s };
+	const struct xml_reader styles = { styles_start, styles_end, NULL, s };
+	const struct xml_reader workbook = { workbook_start, NULL, NULL, s };
 	struct layout l;
 	layout_find(p, &l);
 	if (package_read(p, l.book, &workbook, f) < 0)
@@ -422,7 +422,7 @@ static int shared_text(void *ctx, const char *text, size_t size, struct fault *f
 
 static int read_shared(struct package *p, struct shared *s, struct fault *f)
 {
-	const struct part_reader r = { shared_start, shared_end, shared_text, s };
+	const struct xml_reader r = { shared_start, shared_end, shared_text, s };
 	buffer_init(&s->text, SHARED_BYTES_MAX);
 	return read_related(p, "sharedStrings", &r, f);
 }
@@ -567,7 +567,7 @@ static int cell_end(void *ctx, const char *name, struct fault *f)
 static int read_cells(struct package *p, struct sheet *sheet, struct reading *r, FILE *out,
 		      struct fault *f)
 {
-	const struct part_reader reader = { cell_start, cell_end, cell_text, r };
+	const struct xml_reader reader = { cell_start, cell_end, cell_text, r };
 	grid_open(&r->grid, sheet, out);
 	int rc = package_read(p, sheet->part, &reader, f);
 	if (rc < 0 || !r->merges)

@@ -22,6 +22,7 @@
 #include "cli/workshop/files/list.h"
 #include "cli/workshop/labels/label_roll.h"
 #include "cli/workshop/labels/labels.h"
+#include "daemon/common/random.h"
 #include "proto/base/array.h"
 #include "proto/device/device.h"
 #include "proto/event/keys.h"
