@@ -109,7 +109,7 @@ static int check_private(struct checking *k, struct store *s, struct check_repor
 {
 	const char *home = k->told.c->home;
 	if (private_check_home(home, why) == 0) {
-		struct private_db *db = private_open(home, PRIVATE_READ, why);
+		struct private_db *db = private_open(home, PRIVATE_AS_STORED, why);
 		const bool is_whole = db && lost_recipients_check(s, db, home, why) == 0;
 		private_close(db);
 		if (is_whole || !db || why->code != FAULT_ABSENT)

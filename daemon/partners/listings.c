@@ -11,16 +11,16 @@
 
 #include "daemon/common/clock.h"
 #include "daemon/partners/internal.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/note/answer.h"
 #include "proto/wire/unpack.h"
 #include "store/private/facts.h"
+#include "store/private/members.h"
 
 #define LISTING_BYTES_MAX 1024
 #define SIGNED_BYTES_MAX (LISTING_BYTES_MAX + 128)
-#define FACT_NAME_SIZE (sizeof FACT_CONNECTED + MEMBER_NAME_MAX)
 #define VERSION_MAX 40
-#define DAY_MS INT64_C(86400000)
 /* A listing may be dated this far in the future. */
 #define AHEAD_MAX_MS 3600000
 /* The pause between two exchanges doubles up to these values. Hubs relay, so they ask more. */
@@ -196,27 +196,18 @@ static const char *choose_address(const struct partners *self, bool for_gifts)
 
 /* --- storage --- */
 
-static const char *fact_name(const char *prefix, const struct member *m, char out[FACT_NAME_SIZE])
-{
-	snprintf(out, FACT_NAME_SIZE, "%s%s", prefix, m->name);
-	return out;
-}
-
 /* Reads the listings of new members. Returns false if the private database is unreadable. */
 static bool load(struct partners *self)
 {
 	struct listings *all = self->listings;
-	char name[FACT_NAME_SIZE];
 	struct fault f;
 	struct private_db *db = privatedb_read(self->privatedb, &f);
 	for (; db && all->loaded < registry_count(self->registry); all->loaded++) {
 		const struct member *m = registry_member(self->registry, all->loaded);
 		struct buffer b = { .max = SIGNED_BYTES_MAX };
-		if (fact_get_number(db, fact_name(FACT_CONNECTED, m, name),
-				    &all->connected_ms[all->loaded], &f)
-		    < 0)
+		if (member_contact_get(db, m->name, &all->connected_ms[all->loaded], &f) < 0)
 			return false;
-		const int found = fact_get_text(db, fact_name(FACT_LISTING, m, name), &b, &f);
+		const int found = member_listing_get(db, m->name, &b, &f);
 		if (found > 0)
 			*slot_of(self, m) = slot_parse(&b);
 		buffer_clear(&b);
@@ -228,14 +219,12 @@ static bool load(struct partners *self)
 
 static int save_listing(struct partners *self, const struct member *m, struct fault *f)
 {
-	char name[FACT_NAME_SIZE];
 	struct buffer b = { .max = SIGNED_BYTES_MAX };
 	struct private_db *db = privatedb_write(self->privatedb, f);
 	int rc = -1;
 	pack(slot_of(self, m)->sealed, &b);
 	if (db && !b.failed)
-		rc = fact_note_text(db, fact_name(FACT_LISTING, m, name),
-				    (struct span){ b.data, b.used }, f);
+		rc = member_listing_set(db, m->name, (struct span){ b.data, b.used }, f);
 	buffer_clear(&b);
 	return rc;
 }
@@ -247,11 +236,10 @@ static int save_connection(struct partners *self, unsigned member, struct fault 
 	const struct member *m = registry_member(self->registry, member);
 	const int64_t last_ms = replication_last_connected_ms(self->replication, m->link_key);
 	int64_t *saved_ms = &self->listings->connected_ms[member];
-	char name[FACT_NAME_SIZE];
 	if (!last_ms || last_ms / DAY_MS == *saved_ms / DAY_MS)
 		return 0;
 	struct private_db *db = privatedb_write(self->privatedb, f);
-	if (!db || fact_note_number(db, fact_name(FACT_CONNECTED, m, name), last_ms, f) < 0)
+	if (!db || member_contact_set(db, m->name, last_ms, f) < 0)
 		return -1;
 	*saved_ms = last_ms;
 	return 0;
@@ -412,7 +400,6 @@ void partners_exchange_listings(struct partners *self, const Trac__ListingsReque
 	reply_body(TRAC__REPLY__BODY_LISTINGS, &reply, b);
 }
 
-/* A hub of version 1.0.0 replies with a refusal. */
 static void on_replies(void *ctx, const struct hub_answer *told, unsigned count)
 {
 	struct partners *self = ((struct job *)ctx)->owner;

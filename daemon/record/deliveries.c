@@ -12,7 +12,7 @@
 #include "daemon/record/internal.h"
 #include "proto/base/array.h"
 #include "proto/wire/unpack.h"
-#include "store/private/facts.h"
+#include "store/private/members.h"
 #include "store/private/requests.h"
 
 /* The time for which the job may delay other work. */
@@ -73,13 +73,13 @@ static int follow_entry(struct record *self, struct private_db *db, struct txn *
 static int follow_log(struct record *self, struct private_db *db, struct txn *t, uint32_t log,
 		      int64_t until_ms, struct fault *f)
 {
-	char name[sizeof FACT_DELIVERIES_READ + ORIGIN_MAX] = FACT_DELIVERIES_READ;
+	char origin[ORIGIN_MAX + 1];
 	const int64_t size = (int64_t)log_size(t, log);
 	int64_t *next = &self->deliveries.next[log - 1];
 	if (*next >= size || log == ledger_member_log(self->ledger)
-	    || ledger_is_author(self->ledger, t, log) || !log_origin(t, log, name + strlen(name)))
+	    || ledger_is_author(self->ledger, t, log) || !log_origin(t, log, origin))
 		return 0;
-	if (!*next && fact_get_number(db, name, next, f) < 0)
+	if (!*next && delivery_position_get(db, origin, next, f) < 0)
 		return -1;
 	while (*next < size && clock_mono_ms() < until_ms) {
 		if (follow_entry(self, db, t, (struct position){ log, (uint64_t)*next }, f) < 0)
@@ -87,7 +87,7 @@ static int follow_log(struct record *self, struct private_db *db, struct txn *t,
 		if (++*next % SAVE_EVERY == 0) {
 			if (!privatedb_write(self->privatedb, f))
 				return -1;
-			const int noted = fact_note_number(db, name, *next, f);
+			const int noted = delivery_position_set(db, origin, *next, f);
 			if (privatedb_commit(self->privatedb, noted, f) < 0)
 				return -1;
 		}

@@ -25,7 +25,7 @@ struct issued_certificate {
  * else a hash of its name. */
 void certificate_key(const char *code, const char *name, char out[CERTIFICATE_KEY_SIZE]);
 
-/* Replaces the earlier certificate of the same selection. Call it in a transaction. */
+/* Replaces the earlier certificate of the same selection. */
 int certificates_put(struct private_db *db, const struct issued_certificate *row, struct fault *f);
 typedef void certificate_visit(void *ctx, const struct issued_certificate *row);
 int certificates_each(struct private_db *db, certificate_visit *visit, void *ctx, struct fault *f);

@@ -64,7 +64,7 @@ int private_check(struct private_db *db, struct fault *f)
 
 int private_check_home(const char *home, struct fault *f)
 {
-	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	struct private_db *db = private_open(home, PRIVATE_AS_STORED, f);
 	const int rc = db ? private_check(db, f) : -1;
 	private_close(db);
 	return rc;

@@ -21,6 +21,7 @@ struct private_db {
 	int wait_ms;     /* for a lock */
 	bool timed_out;  /* the last attempt to get a lock failed */
 	bool has_met_damage;
+	bool is_outdated;
 	bool has_deleted;      /* The current transaction has deleted or overwritten a row. */
 	bool has_removed;      /* The user has asked for a deletion during the current operation. */
 	bool is_purge_blocked; /* The last purge failed. */

@@ -26,6 +26,8 @@ struct private_db;
 enum private_mode {
 	/* Creates nothing. A home without a database appears as an empty, read-only database. */
 	PRIVATE_READ,
+	/* The same, but an earlier format is accepted too. For checks and backups. */
+	PRIVATE_AS_STORED,
 	/* Creates the database if necessary. */
 	PRIVATE_WRITE,
 	/* For tracd: creates an empty database if necessary, and waits less for locks. */
@@ -33,13 +35,18 @@ enum private_mode {
 };
 
 /* Opens the database of a home. Callers in one process share one connection and its transaction,
- * so a nested open is cheap. Not for use by several threads. */
+ * so a nested open is cheap. Not for use by several threads. FAULT_UNAVAILABLE: the database has an
+ * earlier format. */
 struct private_db *private_open(const char *home, enum private_mode mode, struct fault *f);
-/* Opens an existing database by its path, such as the copy in a backup. */
+/* Opens an existing database of any format by its path, such as the copy in a backup. */
 struct private_db *private_open_file(const char *path, struct fault *f);
 /* Creates an empty, writable database in memory. */
 struct private_db *private_open_memory(struct fault *f);
 void private_close(struct private_db *db); /* accepts NULL */
+/* Returns true for an earlier format, which store/upgrade/private_db.h converts. */
+bool private_is_outdated(const struct private_db *db);
+/* Fails with FAULT_UNAVAILABLE, and the advice for a home that tracd has yet to convert. */
+int private_refuse_outdated(const char *home, struct fault *f);
 
 /* During an operation, such as a command or a page, the database of a home is opened only once. */
 void private_begin_operation(void);

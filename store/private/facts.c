@@ -6,6 +6,7 @@
 #include "store/private/sql.h"
 
 static const char select_value[] = "SELECT value FROM facts WHERE name = ?";
+static const char replace_value[] = "INSERT OR REPLACE INTO facts VALUES (?, ?)";
 
 int fact_get_number(struct private_db *db, const char *name, int64_t *out, struct fault *f)
 {
@@ -31,8 +32,7 @@ int fact_get_string(struct private_db *db, const char *name, char *out, size_t s
 static int set_value(struct private_db *db, const char *name, struct sql_value value,
 		     struct fault *f)
 {
-	const int rc = sql_run(db, "INSERT OR REPLACE INTO facts (name, value) VALUES (?, ?)",
-			       SQL_ARGS(sql_text(name), value), f);
+	const int rc = sql_run(db, replace_value, SQL_ARGS(sql_text(name), value), f);
 	return rc < 0 ? -1 : 0;
 }
 
@@ -41,23 +41,9 @@ int fact_set_number(struct private_db *db, const char *name, int64_t value, stru
 	return set_value(db, name, sql_int(value), f);
 }
 
-static int note_value(struct private_db *db, const char *name, struct sql_value value,
-		      struct fault *f)
-{
-	struct sql_rows r;
-	sql_select(&r, db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
-		   SQL_ARGS(sql_text(name), value));
-	return sql_finish(&r, f);
-}
-
 int fact_note_number(struct private_db *db, const char *name, int64_t value, struct fault *f)
 {
-	return note_value(db, name, sql_int(value), f);
-}
-
-int fact_note_text(struct private_db *db, const char *name, struct span value, struct fault *f)
-{
-	return note_value(db, name, sql_text_span(value), f);
+	return sql_note(db, replace_value, SQL_ARGS(sql_text(name), sql_int(value)), f);
 }
 
 int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f)

@@ -18,10 +18,6 @@
 #define FACT_HOUSEHOLDS_YEARS "households-years"
 /* Identifies the month and the hubs for which the due totals of households were last sent. */
 #define FACT_TOTALS_ROUND "totals-round"
-/* Followed by a member's name: the newest SignedListing of that member. */
-#define FACT_LISTING "listing "
-/* Followed by a member's name: a time on the last day on which it was connected to this server. */
-#define FACT_CONNECTED "connected "
 /* The address of the public pages that tracd has learned from the listings of the hubs. */
 #define FACT_PUBLIC_URL "public-url"
 /* The same, among the hubs that serve the pages of receipts. */
@@ -32,10 +28,6 @@
 #define FACT_STORE_PURGE_SINCE "store-purge-since"
 /* A position in this node's log (store/upkeep/lost_recipients.h). */
 #define FACT_RECIPIENTS_UNTIL "recipients-until"
-/* Followed by a log's origin: the number of its entries whose delivery errors are applied. */
-#define FACT_DELIVERIES_READ "deliveries-read "
-/* Followed by a part of an arrival's id: keyed hashes of the cells of its row in a list. */
-#define FACT_LIST_ROW "list-row "
 /* In a backup: rows that were still in the journal (journal_rows.h). */
 #define FACT_JOURNAL_ROWS "journal-rows"
 /* The last edit or undo, by its position among the actions, that private data have followed. */
@@ -52,10 +44,8 @@ int fact_get_string(struct private_db *db, const char *name, char *out, size_t s
 
 int fact_set_number(struct private_db *db, const char *name, int64_t value, struct fault *f);
 int fact_set_text(struct private_db *db, const char *name, struct span value, struct fault *f);
-/* These two are for bookkeeping. They add nothing to the history, so a new database still counts as
- * unused. */
+/* For bookkeeping, like sql_note(). */
 int fact_note_number(struct private_db *db, const char *name, int64_t value, struct fault *f);
-int fact_note_text(struct private_db *db, const char *name, struct span value, struct fault *f);
 int fact_delete(struct private_db *db, const char *name, struct fault *f);
 
 #endif

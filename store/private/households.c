@@ -39,15 +39,13 @@ int household_find_met(struct private_db *db, const uint8_t hand_over[EVENT_ID_S
 
 int household_list(struct private_db *db, const char *text, struct requests *out, struct fault *f)
 {
-	static const char topic[] = REQUEST_TOPIC "person ";
 	struct mentions found;
-	int rc = mentions_find(db, MENTION_SAVED_ANSWER, text, name_occurs, &found, f);
+	int rc = mentions_find(db, MENTION_REQUEST, text, name_occurs, &found, f);
 	for (unsigned i = 0; rc >= 0 && i < found.count; i++) {
-		const char *about = found.at[i].about;
-		if (strncmp(about, topic, strlen(topic)) != 0)
+		if (strcmp(found.at[i].column, "person") != 0)
 			continue;
 		ARRAY_MORE(out->at, out->count, out->room);
-		rc = requests_get(db, about + strlen(topic), &out->at[out->count], f);
+		rc = requests_get(db, found.at[i].about, &out->at[out->count], f);
 		out->count += rc > 0;
 	}
 	mentions_clear(&found);

@@ -31,3 +31,18 @@ int imported_lists_add(struct private_db *db, const struct imported_list *row, s
 			f);
 	return rc < 0 ? -1 : 0;
 }
+
+int imported_row_get(struct private_db *db, const char *arrival, struct buffer *hashes,
+		     struct fault *f)
+{
+	return sql_bytes(db, "SELECT hashes FROM imported_rows WHERE arrival = ?",
+			 SQL_ARGS(sql_text(arrival)), hashes, FAULT_WORDS("the text"), f);
+}
+
+int imported_row_set(struct private_db *db, const char *arrival, const char *hashes,
+		     struct fault *f)
+{
+	const int rc = sql_run(db, "INSERT OR REPLACE INTO imported_rows VALUES (?, ?)",
+			       SQL_ARGS(sql_text(arrival), sql_text(hashes)), f);
+	return rc < 0 ? -1 : 0;
+}

@@ -22,7 +22,7 @@ static int is_contradicted(struct private_db *db, const struct hmac_key *key, st
 	bool has_rows = false, has_opened = false;
 	sql_select(&r, db,
 		   "SELECT 'r', sealed FROM recipients UNION ALL "
-		   "SELECT 'h', value FROM facts WHERE name > 'forgotten/' AND name < 'forgotten0'",
+		   "SELECT 'h', sealed FROM counter_forgotten",
 		   NULL);
 	while (!has_opened && sql_next(&r)) {
 		const char use = *sql_column_text(&r, 0);

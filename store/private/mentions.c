@@ -47,10 +47,7 @@ static const struct source {
 	[MENTION_TRAY] = { "trays", { "worker", "answers" }, "''", "''", .has_fields = true },
 	[MENTION_TRAY_ITEM] = { "tray_items", { "code" }, "''", .about = "''" },
 	[MENTION_DONOR] = { "donors", { "name" }, "''", "number", .is_deleted = true },
-	[MENTION_SAVED_ANSWER] = { "saved_answers",
-				   { "value" },
-				   "''",
-				   .about = "topic || ' ' || key" },
+	[MENTION_SAVED_ANSWER] = { "saved_answers", { "value" }, "''", .about = "''" },
 	[MENTION_REVIEW_ITEM] = { "review_items",
 				  { "row_json", "what", "file", "why", "what_parts", "why_parts",
 				    "likely", "reason" },
@@ -66,6 +63,11 @@ static const struct source {
 			     "time_ms",
 			     "bench",
 			     .has_files = true },
+	[MENTION_REQUEST] = { "requests",
+			      { "person", "prescriber", "commune", "reference", "contact", "note" },
+			      "''",
+			      .about = "code" },
+	[MENTION_REQUEST_STEP] = { "request_steps", { "device" }, "''", .about = "''" },
 };
 
 /* The length of a leading "donor_type=", "laptop:" or "alpha/", which is the product's own text. */

@@ -17,11 +17,13 @@ enum mention_source {
 	MENTION_ACTION,     /* time; about: the kind */
 	MENTION_TRAY,
 	MENTION_TRAY_ITEM,
-	MENTION_DONOR,        /* about: the SIRET or RNA */
-	MENTION_SAVED_ANSWER, /* about: the topic, a space, and the key */
-	MENTION_REVIEW_ITEM,  /* about: the file */
-	MENTION_PLACEMENT,    /* about: the device */
-	MENTION_REPORT,       /* time; about: the bench; the text of a file is an excerpt */
+	MENTION_DONOR, /* about: the SIRET or RNA */
+	MENTION_SAVED_ANSWER,
+	MENTION_REVIEW_ITEM, /* about: the file */
+	MENTION_PLACEMENT,   /* about: the device */
+	MENTION_REPORT,      /* time; about: the bench; the text of a file is an excerpt */
+	MENTION_REQUEST,     /* about: the code */
+	MENTION_REQUEST_STEP,
 	MENTION_SOURCES_END,
 };
 

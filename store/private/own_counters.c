@@ -6,17 +6,14 @@
 
 #include "store/private/sql.h"
 
-/* These sums are rows of the table `facts`, so that released versions still open the database. */
-#define IS_FORGOTTEN "name > 'forgotten/' AND name < 'forgotten0'"
-
 int counter_sums_select(struct private_db *db, enum counter_table table, int64_t first,
 			int64_t last, counter_sums_visit *visit, void *ctx, struct fault *f)
 {
 	static const char *const query[] = {
 		[COUNTER_BLOCKS] = "SELECT sealed FROM counter_blocks WHERE block BETWEEN ? AND ?",
 		[COUNTER_MONTHS] = "SELECT sealed FROM counter_months WHERE month BETWEEN ? AND ?",
-		[COUNTER_FORGOTTEN] = ("SELECT value FROM facts WHERE " IS_FORGOTTEN
-				       " AND CAST(substr(name, 11) AS INTEGER) BETWEEN ? AND ?"),
+		[COUNTER_FORGOTTEN] =
+			"SELECT sealed FROM counter_forgotten WHERE month BETWEEN ? AND ?",
 	};
 	struct sql_rows r;
 	int rc = 0;
@@ -65,17 +62,14 @@ int counter_month_put(struct private_db *db, int month, struct span sealed, stru
 
 int counter_forgotten_put(struct private_db *db, int month, struct span sealed, struct fault *f)
 {
-	return run(db, "INSERT OR REPLACE INTO facts VALUES ('forgotten/' || ?, ?)",
+	return run(db, "INSERT OR REPLACE INTO counter_forgotten VALUES (?, ?)",
 		   SQL_ARGS(sql_int(month), sql_blob(sealed.data, sealed.size)), f);
 }
 
 int counter_forgotten_first(struct private_db *db, unsigned *month, struct fault *f)
 {
 	struct sql_rows r;
-	sql_select(&r, db,
-		   "SELECT CAST(substr(name, 11) AS INTEGER) FROM facts WHERE " IS_FORGOTTEN
-		   " ORDER BY 1 LIMIT 1",
-		   NULL);
+	sql_select(&r, db, "SELECT month FROM counter_forgotten ORDER BY month LIMIT 1", NULL);
 	*month = sql_next(&r) ? (unsigned)sql_column_int(&r, 0) : UINT_MAX;
 	return sql_finish(&r, f);
 }

@@ -1,5 +1,4 @@
-/* Reads and writes the tables person and erased. The fact "merged/CODE" has the code of the main
- * entry, so released versions still open the database. */
+/* Reads and writes the tables person, merged_people and erased. */
 #include "store/private/people.h"
 
 #include "proto/redaction/name.h"
@@ -11,14 +10,11 @@
 	"ORDER BY code IS NOT ?1, name <> ?1, id LIMIT 1)"
 #define REMOVED "(code = ?1 AND name <> '') OR id = " SELECTED
 
-/* The main code of an entry, and all codes that are merged into it. The range uses the index of the
- * names: '0' follows '/'. */
+/* The main code of an entry, and all codes that are merged into it. */
 #define ALL_CODES(code) \
 	"(WITH own (code) AS (SELECT " code "), " \
-	"root (code) AS (SELECT ifnull(value, own.code) " \
-	"FROM own LEFT JOIN facts ON facts.name = 'merged/' || own.code) " \
-	"SELECT code FROM root UNION SELECT substr(facts.name, 8) FROM facts, root " \
-	"WHERE facts.name > 'merged/' AND facts.name < 'merged0' AND value = root.code)"
+	"root (code) AS (SELECT ifnull(main, code) FROM own LEFT JOIN merged_people USING (code)) " \
+	"SELECT code FROM root UNION SELECT code FROM merged_people WHERE main IN root)"
 #define FIRST_CODES ALL_CODES("?1")
 #define SECOND_CODES ALL_CODES("?2")
 #define SELECTED_CODES ALL_CODES("(SELECT code FROM person WHERE id = " SELECTED ")")
@@ -48,11 +44,12 @@ int person_find(struct private_db *db, const char *text, person_visit *visit, vo
 	char key[NAME_FOLDED_SIZE];
 	struct sql_rows r;
 	name_sort_key(text, key);
-	sql_select(&r, db,
-		   "SELECT code, ifnull((SELECT main.name FROM facts CROSS JOIN person main "
-		   "WHERE facts.name = 'merged/' || person.code AND main.code = +value "
-		   "AND main.name <> ''), name) FROM person WHERE id = " SELECTED,
-		   SQL_ARGS(sql_text(text), sql_text(key)));
+	sql_select(
+		&r, db,
+		"SELECT code, ifnull((SELECT kept.name FROM merged_people m CROSS JOIN person kept "
+		"WHERE m.code = person.code AND kept.code = m.main AND kept.name <> ''), name) "
+		"FROM person WHERE id = " SELECTED,
+		SQL_ARGS(sql_text(text), sql_text(key)));
 	return visit_people(&r, visit, ctx, f);
 }
 
@@ -76,8 +73,8 @@ int person_each_spelling(struct private_db *db, const char *code, person_visit *
 int person_merge(struct private_db *db, const char *code, const char *main, struct fault *f)
 {
 	static const char merge[] =
-		"INSERT OR REPLACE INTO facts SELECT DISTINCT 'merged/' || code, ?2 FROM person "
-		"WHERE code IN " FIRST_CODES " OR code IN " SECOND_CODES;
+		"INSERT OR REPLACE INTO merged_people SELECT DISTINCT code, ?2 FROM person "
+		"WHERE (code IN " FIRST_CODES " OR code IN " SECOND_CODES ") AND code <> ?2";
 	if (sql_run(db, merge, SQL_ARGS(sql_text(code), sql_text(main)), f) < 0)
 		return -1;
 	return person_separate(db, main, f);
@@ -85,7 +82,7 @@ int person_merge(struct private_db *db, const char *code, const char *main, stru
 
 int person_separate(struct private_db *db, const char *code, struct fault *f)
 {
-	const int rc = sql_run(db, "DELETE FROM facts WHERE name = 'merged/' || ?",
+	const int rc = sql_run(db, "DELETE FROM merged_people WHERE code = ?",
 			       SQL_ARGS(sql_text(code)), f);
 	return rc < 0 ? -1 : 0;
 }

@@ -11,7 +11,7 @@
 /* The part of a row that is not encrypted. */
 struct recipient {
 	uint8_t id[EVENT_ID_SIZE]; /* of the event */
-	uint16_t month;            /* year * 12 + month - 1, in the workshop's time zone */
+	uint16_t month;            /* MONTH_NUMBER(), in the workshop's time zone */
 	bool is_leaving;           /* the row only counts until its month has been reported */
 };
 

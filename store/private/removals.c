@@ -1,4 +1,4 @@
-/* Records removals as facts named "removal/ID" or "removal/ID/due", and repeats those of rows. */
+/* Records removals in their table, and repeats those of rows. */
 #include "store/private/removals.h"
 
 #include <stdio.h>
@@ -9,10 +9,7 @@
 #include "proto/tree/tree.h"
 
 #define SQL_SIZE 1024
-/* This range uses the index of the names: '0' follows '/'. */
-#define IS_REMOVAL "name > 'removal/' AND name < 'removal0'"
-#define IS_DUE IS_REMOVAL " AND name GLOB '*/due'"
-#define NEW_NAME "'removal/' || ((random() >> 2 & 0x1fffffffffffffff) + 1)"
+#define NEW_ID "(random() >> 2 & 0x1fffffffffffffff) + 1"
 
 /* The identity of a row must survive the erasure of a name, which keeps the size of a text. */
 static const struct {
@@ -52,7 +49,7 @@ int removals_remove(struct private_db *db, enum removal_table table, const char 
 {
 	char record[SQL_SIZE], removal[SQL_SIZE];
 	snprintf(record, sizeof record,
-		 "INSERT INTO facts SELECT " NEW_NAME ", digest(%s) FROM %s WHERE %s",
+		 "INSERT INTO removals (id, digest) SELECT " NEW_ID ", digest(%s) FROM %s WHERE %s",
 		 tables[table].identity, tables[table].name, condition);
 	snprintf(removal, sizeof removal, "%s WHERE %s", tables[table].removal, condition);
 	if (private_begin(db, f) < 0)
@@ -65,7 +62,7 @@ int removals_remove(struct private_db *db, enum removal_table table, const char 
 
 int removals_record(struct private_db *db, int64_t digest, struct fault *f)
 {
-	const int rc = sql_run(db, "INSERT INTO facts VALUES (" NEW_NAME ", ?)",
+	const int rc = sql_run(db, "INSERT INTO removals (id, digest) VALUES (" NEW_ID ", ?)",
 			       SQL_ARGS(sql_int(digest)), f);
 	return rc < 0 ? -1 : 0;
 }
@@ -74,10 +71,7 @@ int removals_list(struct private_db *db, struct removals *out, struct fault *f)
 {
 	struct sql_rows r;
 	*out = (struct removals){ 0 };
-	sql_select(&r, db,
-		   "SELECT CAST(substr(name, 9) AS INTEGER), value, name GLOB '*/due' FROM facts "
-		   "WHERE " IS_REMOVAL " ORDER BY 1",
-		   NULL);
+	sql_select(&r, db, "SELECT id, digest, is_due FROM removals ORDER BY id", NULL);
 	while (sql_next(&r)) {
 		ARRAY_MORE(out->at, out->count, out->room);
 		out->at[out->count++] = (struct removal){ sql_column_int(&r, 0),
@@ -90,14 +84,13 @@ int removals_list(struct private_db *db, struct removals *out, struct fault *f)
 int removals_contain(struct private_db *db, int64_t digest, struct fault *f)
 {
 	int64_t ignored;
-	return sql_number(db, "SELECT 1 FROM facts WHERE " IS_REMOVAL " AND value = ?",
-			  SQL_ARGS(sql_int(digest)), &ignored, f);
+	return sql_number(db, "SELECT 1 FROM removals WHERE digest = ?", SQL_ARGS(sql_int(digest)),
+			  &ignored, f);
 }
 
 int removals_count(struct private_db *db, int64_t *out, struct fault *f)
 {
-	return sql_number(db, "SELECT count(*) FROM facts WHERE " IS_REMOVAL, NULL, out, f) < 0 ? -1
-												: 0;
+	return sql_number(db, "SELECT count(*) FROM removals", NULL, out, f) < 0 ? -1 : 0;
 }
 
 static int remove_due_rows(struct private_db *db, struct fault *f)
@@ -105,7 +98,7 @@ static int remove_due_rows(struct private_db *db, struct fault *f)
 	char sql[SQL_SIZE];
 	for (int i = 0; i < REMOVAL_TABLES; i++) {
 		snprintf(sql, sizeof sql,
-			 "%s WHERE digest(%s) IN (SELECT value FROM facts WHERE " IS_DUE ")",
+			 "%s WHERE digest(%s) IN (SELECT digest FROM removals WHERE is_due)",
 			 tables[i].removal, tables[i].identity);
 		if (sql_run(db, sql, NULL, f) < 0)
 			return -1;
@@ -119,11 +112,9 @@ int removals_import(struct private_db *db, const struct removals *all, struct fa
 	if (private_begin(db, f) < 0)
 		return -1;
 	for (unsigned i = 0; added >= 0 && i < all->count; i++) {
-		const int rc = sql_run(
-			db,
-			"INSERT OR IGNORE INTO facts SELECT 'removal/' || ?1 || '/due', ?2 "
-			"WHERE NOT EXISTS (SELECT 1 FROM facts WHERE name = 'removal/' || ?1)",
-			SQL_ARGS(sql_int(all->at[i].id), sql_int(all->at[i].digest)), f);
+		const int rc = sql_run(db, "INSERT OR IGNORE INTO removals VALUES (?, ?, 1)",
+				       SQL_ARGS(sql_int(all->at[i].id), sql_int(all->at[i].digest)),
+				       f);
 		added = rc < 0 ? -1 : added + rc;
 	}
 	return private_end(db, added > 0 ? remove_due_rows(db, f) : added, f);
@@ -131,8 +122,6 @@ int removals_import(struct private_db *db, const struct removals *all, struct fa
 
 int removals_settle(struct private_db *db, struct fault *f)
 {
-	const int rc = sql_run(db,
-			       "UPDATE facts SET name = replace(name, '/due', '') WHERE " IS_DUE,
-			       NULL, f);
+	const int rc = sql_run(db, "UPDATE removals SET is_due = 0 WHERE is_due", NULL, f);
 	return rc < 0 ? -1 : 0;
 }

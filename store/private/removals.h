@@ -3,8 +3,7 @@
  * it again. tracd copies each record to the node's log (daemon/privacy/replay.c).
  *
  * A record has no content, only a 64-bit digest. That of a row depends on its number and on values
- * that identify nobody. That of a name is a keyed hash, which only tracd can compute. The records
- * are rows of the table `facts`, so released versions open the database as before.
+ * that identify nobody. That of a name is a keyed hash, which only tracd can compute.
  */
 #ifndef TRAC_PRIVATE_REMOVALS_H
 #define TRAC_PRIVATE_REMOVALS_H

@@ -1,17 +1,7 @@
-/*
- * Stores requests under these names in the table `facts`:
- *
- *	request/CODE/EVENT    a step (STEP_FORMAT), or the cancellation of one (CANCELS)
- *	request-event/EVENT   the name of the step that this event has added, undone or restored
- *	request-restore/EVENT an empty text, if this event undoes a correction of a step
- *	request-unknown/EVENT an empty text, if this hand-over cites a request that did not exist
- *	request-open/CODE     the state of an open request, so that its list needs no closed one
- */
+/* Queries and changes the tables of requests. */
 #include "store/private/requests.h"
 
-#include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "proto/base/array.h"
@@ -19,30 +9,22 @@
 #include "proto/tree/tree.h"
 #include "store/private/mentions.h"
 #include "store/private/own_counters.h"
-#include "store/private/saved_answers.h"
 #include "store/private/sql.h"
 
-/* The number of corrections that apply to the step, then its state, time, zone, type, public and
- * urgency. */
-#define STEP_FORMAT "0 %d %" PRId64 " %d %d %d %d"
-#define STEP_NUMBERS 7
-/* The id of the cancelled step follows. Released versions skip a step with this unknown state. */
-#define CANCELS "0 99 "
-#define EVENT_HEX (2 * EVENT_ID_SIZE + 1)
-#define NAME_SIZE (sizeof "request//" + REQUEST_CODE_SIZE + EVENT_HEX)
 #define HASHED_BYTES 6
+/* tracd must not rely on the constraints, because the node's group can write the file. */
+#define IS_EVENT "length(CAST(event AS BLOB)) = 16"
 
-#define TOPIC_DEVICE REQUEST_TOPIC "device"
-static const char *const topics[REQUEST_TEXTS] = {
-	[REQUEST_PERSON] = REQUEST_TOPIC "person",
-	[REQUEST_PRESCRIBER] = REQUEST_TOPIC "prescriber",
-	[REQUEST_COMMUNE] = REQUEST_TOPIC "commune",
-	[REQUEST_DISTRICT] = REQUEST_TOPIC "district",
-	[REQUEST_CHARTER] = REQUEST_TOPIC "charter",
-	[REQUEST_REFERENCE] = REQUEST_TOPIC "reference",
-	[REQUEST_CONTACT] = REQUEST_TOPIC "contact",
-	[REQUEST_NOTE] = REQUEST_TOPIC "note",
+/* The columns of the table `requests`, in the order of enum request_text. */
+#define TEXTS "person, prescriber, commune, district, charter, reference, contact, note"
+static const char *const text_columns[REQUEST_TEXTS] = {
+	"person", "prescriber", "commune", "district", "charter", "reference", "contact", "note",
 };
+
+static struct sql_value sql_event(const uint8_t id[EVENT_ID_SIZE])
+{
+	return id ? sql_blob(id, EVENT_ID_SIZE) : sql_null();
+}
 
 const char *request_read_step(const Trac__Event *e, struct request_step *out)
 {
@@ -84,46 +66,72 @@ void request_code(const char *need, char out[REQUEST_CODE_SIZE])
 
 /* --- texts --- */
 
-static int get_text(struct private_db *db, const char *topic, const char *key,
-		    char out[TEXT_MAX + 1], struct fault *f)
+static int select_text(struct private_db *db, const char *sql, const struct sql_value *args,
+		       char *out, size_t size, struct fault *f)
 {
 	struct sql_rows r;
-	sql_select(&r, db, "SELECT value FROM saved_answers WHERE topic = ? AND key = ?",
-		   SQL_ARGS(sql_text(topic), sql_text(key)));
-	snprintf(out, TEXT_MAX + 1, "%s", sql_next(&r) ? sql_column_text(&r, 0) : "");
+	sql_select(&r, db, sql, args);
+	snprintf(out, size, "%s", sql_next(&r) ? sql_column_text(&r, 0) : "");
 	return sql_finish(&r, f);
 }
 
-static int set_text(struct private_db *db, const char *topic, const char *key, const char *text,
-		    struct fault *f)
+static int read_texts(struct private_db *db, const char *code,
+		      char out[REQUEST_TEXTS][TEXT_MAX + 1], struct fault *f)
 {
-	if (*text)
-		return saved_answers_set(db, topic, key, text, f);
-	const int rc = sql_run(db, "DELETE FROM saved_answers WHERE topic = ? AND key = ?",
-			       SQL_ARGS(sql_text(topic), sql_text(key)), f);
-	return rc < 0 ? -1 : 0;
+	struct sql_rows r;
+	sql_select(&r, db, "SELECT " TEXTS " FROM requests WHERE code = ?",
+		   SQL_ARGS(sql_text(code)));
+	const bool is_found = sql_next(&r);
+	for (int i = 0; i < REQUEST_TEXTS; i++)
+		snprintf(out[i], TEXT_MAX + 1, "%s", is_found ? sql_column_text(&r, i) : "");
+	return sql_finish(&r, f);
+}
+
+static int replace_text(struct private_db *db, const char *code, enum request_text which,
+			const char *text, struct fault *f)
+{
+	char old[REQUEST_TEXTS][TEXT_MAX + 1], upsert[160];
+	if (read_texts(db, code, old, f) < 0)
+		return -1;
+	if (!strcmp(old[which], text))
+		return 0;
+	snprintf(
+		upsert, sizeof upsert,
+		"INSERT INTO requests (code, %s) VALUES (?1, ?2) ON CONFLICT DO UPDATE SET %s = ?2",
+		text_columns[which], text_columns[which]);
+	const struct sql_value *args = SQL_ARGS(sql_text(code), sql_text(text));
+	if (!*old[which])
+		return sql_amend(db, upsert, args, f);
+	if (sql_run(db, upsert, args, f) < 0)
+		return -1;
+	return sql_run(db, "DELETE FROM requests WHERE code = ? AND max(" TEXTS ") = ''",
+		       SQL_ARGS(sql_text(code)), f);
 }
 
 int requests_set_text(struct private_db *db, const char *code, enum request_text which,
 		      const char *text, struct fault *f)
 {
-	return set_text(db, topics[which], code, text, f);
+	if (private_begin(db, f) < 0)
+		return -1;
+	return private_end(db, replace_text(db, code, which, text, f), f) < 0 ? -1 : 0;
 }
 
 int requests_set_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 			 const char *commune, struct fault *f)
 {
-	char hex[EVENT_HEX];
-	hex_write(hex, event, EVENT_ID_SIZE);
-	return set_text(db, topics[REQUEST_COMMUNE], hex, commune, f);
+	int rc = sql_run(db, "DELETE FROM household_communes WHERE event = ? AND commune <> ?",
+			 SQL_ARGS(sql_event(event), sql_text(commune)), f);
+	if (rc >= 0 && *commune)
+		rc = sql_run(db, "INSERT OR IGNORE INTO household_communes VALUES (?, ?)",
+			     SQL_ARGS(sql_event(event), sql_text(commune)), f);
+	return rc < 0 ? -1 : 0;
 }
 
 int requests_get_commune(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 			 char out[TEXT_MAX + 1], struct fault *f)
 {
-	char hex[EVENT_HEX];
-	hex_write(hex, event, EVENT_ID_SIZE);
-	return get_text(db, topics[REQUEST_COMMUNE], hex, out, f);
+	return select_text(db, "SELECT commune FROM household_communes WHERE event = ?",
+			   SQL_ARGS(sql_event(event)), out, TEXT_MAX + 1, f);
 }
 
 int requests_each_commune(struct private_db *db,
@@ -131,15 +139,10 @@ int requests_each_commune(struct private_db *db,
 					const char *commune),
 			  void *ctx, struct fault *f)
 {
-	uint8_t event[EVENT_ID_SIZE];
 	struct sql_rows r;
-	sql_select(&r, db, "SELECT key, value FROM saved_answers WHERE topic = ?",
-		   SQL_ARGS(sql_text(topics[REQUEST_COMMUNE])));
-	/* The other keys of this topic are the codes of requests. */
-	while (sql_next(&r)) {
-		if (hex_read(event, sizeof event, sql_column_text(&r, 0)) == 0)
-			visit(ctx, event, sql_column_text(&r, 1));
-	}
+	sql_select(&r, db, "SELECT event, commune FROM household_communes WHERE " IS_EVENT, NULL);
+	while (sql_next(&r))
+		visit(ctx, sql_column_blob(&r, 0).data, sql_column_text(&r, 1));
 	return sql_finish(&r, f);
 }
 
@@ -148,35 +151,15 @@ int requests_each_prescriber(struct private_db *db, unsigned most,
 {
 	struct sql_rows r;
 	sql_select(&r, db,
-		   "SELECT value FROM saved_answers WHERE topic = ? GROUP BY value "
+		   "SELECT prescriber FROM requests WHERE prescriber <> '' GROUP BY prescriber "
 		   "ORDER BY max(id) DESC LIMIT ?",
-		   SQL_ARGS(sql_text(topics[REQUEST_PRESCRIBER]), sql_int(most)));
+		   SQL_ARGS(sql_int(most)));
 	while (sql_next(&r))
 		visit(ctx, sql_column_text(&r, 0));
 	return sql_finish(&r, f);
 }
 
 /* --- reading --- */
-
-/* Returns false if the step is undone or unreadable. */
-static bool read_step(const char *name, const char *value, struct request_step *out)
-{
-	int64_t n[STEP_NUMBERS];
-	char *end = (char *)value;
-	for (unsigned i = 0; i < STEP_NUMBERS; i++)
-		n[i] = strtoll(end, &end, 10);
-	*out = (struct request_step){ .state = (enum request_state)n[1],
-				      .time_ms = n[2],
-				      .zone_minutes = (int)n[3],
-				      .device_type = (int)n[4],
-				      .public = (int)n[5],
-				      .is_urgent = n[6] != 0 };
-	return !n[0] && out->state < REQUEST_STATES
-	       && hex_read(out->event, EVENT_ID_SIZE, strrchr(name, '/') + 1) == 0;
-}
-
-/* This range uses the index of the names: '0' follows '/'. */
-#define OF_REQUEST "name > 'request/' || ?1 || '/' AND name < 'request/' || ?1 || '0'"
 
 void request_apply_step(struct request *r, const struct request_step *step)
 {
@@ -193,41 +176,39 @@ void request_apply_step(struct request *r, const struct request_step *step)
 /* Reads the code and the steps. */
 static int read_steps(struct private_db *db, const char *code, struct request *out, struct fault *f)
 {
-	struct request_step step;
 	struct sql_rows r;
 	*out = (struct request){ 0 };
 	snprintf(out->code, sizeof out->code, "%s", code);
 	sql_select(&r, db,
-		   "SELECT name, value FROM facts step WHERE " OF_REQUEST " AND NOT EXISTS "
-		   "(SELECT 1 FROM facts WHERE " OF_REQUEST " AND value = '" CANCELS
-		   "' || substr(step.name, -32)) ORDER BY +rowid",
-		   SQL_ARGS(sql_text(code)));
+		   "SELECT state, time_ms, zone_minutes, device_type, public, is_urgent, event "
+		   "FROM request_steps WHERE code = ? AND NOT corrections AND NOT is_cancelled "
+		   "AND state BETWEEN 0 AND ? AND " IS_EVENT " ORDER BY id",
+		   SQL_ARGS(sql_text(code), sql_int(REQUEST_STATES - 1)));
 	while (sql_next(&r)) {
-		if (read_step(sql_column_text(&r, 0), sql_column_text(&r, 1), &step))
-			request_apply_step(out, &step);
+		struct request_step step = { .state = (enum request_state)sql_column_int(&r, 0),
+					     .time_ms = sql_column_int(&r, 1),
+					     .zone_minutes = (int)sql_column_int(&r, 2),
+					     .device_type = (int)sql_column_int(&r, 3),
+					     .public = (int)sql_column_int(&r, 4),
+					     .is_urgent = sql_column_int(&r, 5) };
+		memcpy(step.event, sql_column_blob(&r, 6).data, EVENT_ID_SIZE);
+		request_apply_step(out, &step);
 	}
 	return sql_finish(&r, f) < 0 ? -1 : out->first.device_type != 0;
 }
 
 int requests_get(struct private_db *db, const char *code, struct request *out, struct fault *f)
 {
-	char event[EVENT_HEX];
 	const int found = read_steps(db, code, out, f);
 	if (found <= 0)
 		return found;
-	for (unsigned i = 0; i < REQUEST_TEXTS; i++) {
-		if (get_text(db, topics[i], code, out->text[i], f) < 0)
-			return -1;
-	}
-	hex_write(event, out->last.event, EVENT_ID_SIZE);
-	return get_text(db, TOPIC_DEVICE, event, out->device, f) < 0 ? -1 : 1;
+	if (read_texts(db, code, out->text, f) < 0)
+		return -1;
+	const int rc = select_text(db, "SELECT device FROM request_steps WHERE event = ?",
+				   SQL_ARGS(sql_event(out->last.event)), out->device,
+				   sizeof out->device, f);
+	return rc < 0 ? -1 : 1;
 }
-
-#define IS_OPEN "name > 'request-open/' AND name < 'request-open0'"
-#define CODES_OF_STEPS \
-	"SELECT substr(name, 9, length(name) - 41) FROM facts " \
-	"WHERE name > 'request/' AND name < 'request0' "
-#define OPEN_CODES "SELECT substr(name, 14) FROM facts WHERE " IS_OPEN
 
 /* Appends the requests whose codes a query selects. */
 static int list_selected(struct private_db *db, const char *sql, const struct sql_value *args,
@@ -248,17 +229,17 @@ static int list_selected(struct private_db *db, const char *sql, const struct sq
 
 int requests_list(struct private_db *db, bool is_open, struct requests *out, struct fault *f)
 {
-	return list_selected(db, is_open ? OPEN_CODES : CODES_OF_STEPS "EXCEPT " OPEN_CODES, NULL,
-			     out, f);
+	static const char open[] = "SELECT code FROM open_requests ORDER BY code";
+	static const char closed[] =
+		"SELECT code FROM request_steps EXCEPT SELECT code FROM open_requests";
+	return list_selected(db, is_open ? open : closed, NULL, out, f);
 }
 
 int requests_list_closed_between(struct private_db *db, int64_t from_ms, int64_t to_ms,
 				 struct requests *out, struct fault *f)
 {
-	/* The time follows two numbers of one digit (STEP_FORMAT). */
-	static const char select[] = CODES_OF_STEPS
-		"AND CAST(substr(value, 5) AS INTEGER) BETWEEN ? AND ? "
-		"EXCEPT " OPEN_CODES;
+	static const char select[] = "SELECT code FROM request_steps WHERE time_ms BETWEEN ? AND ? "
+				     "EXCEPT SELECT code FROM open_requests";
 	return list_selected(db, select, SQL_ARGS(sql_int(from_ms), sql_int(to_ms)), out, f);
 }
 
@@ -266,23 +247,21 @@ int requests_search(struct private_db *db, const char *text, unsigned most, stru
 		    struct fault *f)
 {
 	static const char select[] =
-		"SELECT ?1 UNION SELECT key FROM name_word CROSS JOIN saved_answers ON id = row "
-		"WHERE source = ?2 AND word = ?3 AND topic = ?4 LIMIT ?5";
+		"SELECT ?1 UNION SELECT code FROM name_word CROSS JOIN requests ON id = row "
+		"WHERE source = ?2 AND word = ?3 "
+		"AND ?3 IN (SELECT value FROM json_each(name_words(?2, person))) LIMIT ?4";
 	char code[REQUEST_CODE_SIZE], word[NAME_FOLDED_SIZE];
 	request_code(text, code);
 	name_longest_word(text, word);
 	return list_selected(db, select,
-			     SQL_ARGS(sql_text(code), sql_int(MENTION_SAVED_ANSWER), sql_text(word),
-				      sql_text(topics[REQUEST_PERSON]), sql_int(most)),
+			     SQL_ARGS(sql_text(code), sql_int(MENTION_REQUEST), sql_text(word),
+				      sql_int(most)),
 			     out, f);
 }
 
 int requests_exist(struct private_db *db, struct fault *f)
 {
-	int64_t exists;
-	return sql_number(db, "SELECT EXISTS (" CODES_OF_STEPS ")", NULL, &exists, f) < 0
-		       ? -1
-		       : exists != 0;
+	return sql_number(db, "SELECT 1 FROM request_steps", NULL, &(int64_t){}, f);
 }
 
 int requests_are_checked(struct private_db *db, bool is_standalone, struct fault *f)
@@ -293,13 +272,13 @@ int requests_are_checked(struct private_db *db, bool is_standalone, struct fault
 int requests_have_steps(struct private_db *db, const char *code, struct fault *f)
 {
 	int64_t ignored;
-	return sql_number(db, "SELECT 1 FROM facts WHERE " OF_REQUEST, SQL_ARGS(sql_text(code)),
-			  &ignored, f);
+	return sql_number(db, "SELECT 1 FROM request_steps WHERE code = ?",
+			  SQL_ARGS(sql_text(code)), &ignored, f);
 }
 
 int requests_count_waiting(struct private_db *db, int64_t *out, struct fault *f)
 {
-	const int rc = sql_number(db, "SELECT count(*) FROM facts WHERE " IS_OPEN " AND value < ?",
+	const int rc = sql_number(db, "SELECT count(*) FROM open_requests WHERE state < ?",
 				  SQL_ARGS(sql_int(REQUEST_WITH_PARTNER)), out, f);
 	return rc < 0 ? -1 : 0;
 }
@@ -307,198 +286,139 @@ int requests_count_waiting(struct private_db *db, int64_t *out, struct fault *f)
 /* --- writing --- */
 
 /* Any change may decide which hand-over meets the request, so all but a new one are counted again.
- * `added` is the name of the new step, or "". */
-static int expire_hand_overs(struct private_db *db, const char *code, const char *added,
+ * `added` is the event of the new step, or NULL. */
+static int expire_hand_overs(struct private_db *db, const char *code, const uint8_t *added,
 			     struct fault *f)
 {
-	uint8_t event[EVENT_ID_SIZE];
 	struct sql_rows r;
 	int rc = 0;
 	sql_select(&r, db,
-		   "SELECT substr(name, -32) FROM facts WHERE " OF_REQUEST
-		   " AND name <> ?2 AND CAST(substr(value, 3) AS INTEGER) = ?3",
-		   SQL_ARGS(sql_text(code), sql_text(added), sql_int(REQUEST_MET)));
-	while (rc == 0 && sql_next(&r)) {
-		if (hex_read(event, sizeof event, sql_column_text(&r, 0)) == 0)
-			rc = counter_change_add(db, event, f);
-	}
+		   "SELECT event FROM request_steps "
+		   "WHERE code = ? AND state = ? AND event IS NOT ? AND " IS_EVENT,
+		   SQL_ARGS(sql_text(code), sql_int(REQUEST_MET), sql_event(added)));
+	while (rc == 0 && sql_next(&r))
+		rc = counter_change_add(db, sql_column_blob(&r, 0).data, f);
 	return sql_finish(&r, f) < 0 ? -1 : rc;
 }
 
-static int update_open(struct private_db *db, const char *code, const char *added, struct fault *f)
+static int update_open(struct private_db *db, const char *code, const uint8_t *added,
+		       struct fault *f)
 {
 	struct request r;
 	int rc = expire_hand_overs(db, code, added, f) < 0 ? -1 : read_steps(db, code, &r, f);
 	if (rc > 0 && r.last.state < REQUEST_MET)
-		rc = sql_run(db, "INSERT OR REPLACE INTO facts VALUES ('request-open/' || ?, ?)",
+		rc = sql_run(db, "INSERT OR REPLACE INTO open_requests VALUES (?, ?)",
 			     SQL_ARGS(sql_text(code), sql_int(r.last.state)), f);
 	else if (rc >= 0)
-		rc = sql_run(db, "DELETE FROM facts WHERE name = 'request-open/' || ?",
+		rc = sql_run(db, "DELETE FROM open_requests WHERE code = ?",
 			     SQL_ARGS(sql_text(code)), f);
 	return rc < 0 ? -1 : 0;
-}
-
-/* Returns 1, 0 if the event is known already, or -1. */
-static int note_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], const char *step,
-		      struct fault *f)
-{
-	return sql_run(db,
-		       "INSERT OR IGNORE INTO facts VALUES ('request-event/' || lower(hex(?)), ?)",
-		       SQL_ARGS(sql_blob(event, EVENT_ID_SIZE), sql_text(step)), f);
-}
-
-/* Returns 1, 0 if the event is known already, or -1. */
-static int add_row(struct private_db *db, const char *code, const uint8_t id[EVENT_ID_SIZE],
-		   const char *value, struct fault *f)
-{
-	char event[EVENT_HEX], name[NAME_SIZE];
-	hex_write(event, id, EVENT_ID_SIZE);
-	snprintf(name, sizeof name, "request/%s/%s", code, event);
-	const int is_new = note_event(db, id, name, f);
-	if (is_new <= 0)
-		return is_new;
-	const int rc = sql_run(db, "INSERT OR REPLACE INTO facts VALUES (?, ?)",
-			       SQL_ARGS(sql_text(name), sql_text(value)), f);
-	return rc < 0 || update_open(db, code, name, f) < 0 ? -1 : 1;
 }
 
 int requests_add_step(struct private_db *db, const char *code, const struct request_step *step,
 		      const char *device, struct fault *f)
 {
-	char event[EVENT_HEX], value[100];
-	hex_write(event, step->event, EVENT_ID_SIZE);
-	snprintf(value, sizeof value, STEP_FORMAT, (int)step->state, step->time_ms,
-		 step->zone_minutes, step->device_type, step->public, step->is_urgent);
-	const int is_new = add_row(db, code, step->event, value, f);
-	if (is_new <= 0)
-		return is_new;
-	return device ? set_text(db, TOPIC_DEVICE, event, device, f) : 0;
+	const int is_new = sql_run(
+		db,
+		"INSERT INTO request_steps "
+		"(event, code, state, time_ms, zone_minutes, device_type, public, is_urgent, device) "
+		"VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+		SQL_ARGS(sql_event(step->event), sql_text(code), sql_int(step->state),
+			 sql_int(step->time_ms), sql_int(step->zone_minutes),
+			 sql_int(step->device_type), sql_int(step->public),
+			 sql_int(step->is_urgent), sql_text(device ? device : "")),
+		f);
+	return is_new <= 0 ? is_new : update_open(db, code, step->event, f);
 }
 
-/* Returns 1 with the name of the event's step, 0 if it has none, or -1. */
-static int find_step(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
-		     char name[NAME_SIZE], struct fault *f)
+/* Selects the step that the event ?1 has added or corrected. */
+#define OF_EVENT "(event = ?1 OR id = (SELECT step FROM request_corrections WHERE event = ?1))"
+
+/* Returns 1 with the code of the event's request, 0 if it has none, or -1. */
+static int find_code(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
+		     char code[REQUEST_CODE_SIZE], struct fault *f)
 {
-	struct sql_rows r;
-	sql_select(&r, db, "SELECT value FROM facts WHERE name = 'request-event/' || lower(hex(?))",
-		   SQL_ARGS(sql_blob(event, EVENT_ID_SIZE)));
-	snprintf(name, NAME_SIZE, "%s", sql_next(&r) ? sql_column_text(&r, 0) : "");
-	return sql_finish(&r, f) < 0 ? -1 : strlen(name) > sizeof "request/" + EVENT_HEX;
+	const int rc = select_text(db, "SELECT code FROM request_steps WHERE " OF_EVENT,
+				   SQL_ARGS(sql_event(event)), code, REQUEST_CODE_SIZE, f);
+	return rc < 0 ? -1 : *code != '\0';
 }
 
 int requests_have_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], struct fault *f)
 {
-	char name[NAME_SIZE];
-	return find_step(db, event, name, f);
-}
-
-/* Cuts the name of a step, and returns the code in it. */
-static const char *cut_code(char name[NAME_SIZE])
-{
-	name[strlen(name) - EVENT_HEX] = '\0';
-	return name + strlen("request/");
+	char code[REQUEST_CODE_SIZE];
+	return find_code(db, event, code, f);
 }
 
 int requests_of_event(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 		      struct request *out, struct fault *f)
 {
-	char name[NAME_SIZE];
-	const int found = find_step(db, event, name, f);
+	char code[REQUEST_CODE_SIZE];
+	const int found = find_code(db, event, code, f);
 	*out = (struct request){ 0 };
-	return found > 0 ? requests_get(db, cut_code(name), out, f) : found;
+	return found > 0 ? requests_get(db, code, out, f) : found;
 }
-
-#define UNKNOWN_NAME "'request-unknown/' || lower(hex(?))"
 
 int requests_mark_unknown(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 			  struct fault *f)
 {
-	const int rc = sql_run(db, "INSERT OR IGNORE INTO facts VALUES (" UNKNOWN_NAME ", '')",
-			       SQL_ARGS(sql_blob(event, EVENT_ID_SIZE)), f);
+	const int rc = sql_run(db, "INSERT OR IGNORE INTO unmatched_hand_overs VALUES (?)",
+			       SQL_ARGS(sql_event(event)), f);
 	return rc < 0 ? -1 : 0;
 }
 
 int requests_is_met_by(struct private_db *db, const uint8_t event[EVENT_ID_SIZE], struct fault *f)
 {
-	char name[NAME_SIZE];
+	char code[REQUEST_CODE_SIZE];
 	struct request r;
-	int found = find_step(db, event, name, f);
+	int found = find_code(db, event, code, f);
 	if (found == 0) {
-		found = sql_number(db, "SELECT 1 FROM facts WHERE name = " UNKNOWN_NAME,
-				   SQL_ARGS(sql_blob(event, EVENT_ID_SIZE)), &(int64_t){ 0 }, f);
+		found = sql_number(db, "SELECT 1 FROM unmatched_hand_overs WHERE event = ?",
+				   SQL_ARGS(sql_event(event)), &(int64_t){}, f);
 		return found < 0 ? -1 : !found;
 	}
 	if (found > 0)
-		found = read_steps(db, cut_code(name), &r, f);
-	return found <= 0
-		       ? found
-		       : r.last.state == REQUEST_MET && !memcmp(r.last.event, event, EVENT_ID_SIZE);
+		found = read_steps(db, code, &r, f);
+	if (found <= 0)
+		return found;
+	return r.last.state == REQUEST_MET && !memcmp(r.last.event, event, EVENT_ID_SIZE);
 }
 
 int requests_cancel_step(struct private_db *db, const uint8_t step[EVENT_ID_SIZE],
 			 bool is_cancelled, struct fault *f)
 {
-	char name[NAME_SIZE], value[sizeof CANCELS + EVENT_HEX] = CANCELS;
-	uint8_t id[EVENT_ID_SIZE];
-	int rc = find_step(db, step, name, f);
-	if (rc <= 0)
-		return rc;
-	const char *code = cut_code(name);
-	hex_write(value + strlen(CANCELS), step, EVENT_ID_SIZE);
-	/* The row has an id that no event has. Earlier versions used that of the delivery error. */
-	for (unsigned i = 0; i < EVENT_ID_SIZE; i++)
-		id[i] = (uint8_t)~step[i];
-	if (is_cancelled)
-		rc = sql_run(db,
-			     "INSERT OR REPLACE INTO facts "
-			     "VALUES ('request/' || ?1 || '/' || lower(hex(?2)), ?3)",
-			     SQL_ARGS(sql_text(code), sql_blob(id, sizeof id), sql_text(value)), f);
-	else
-		rc = sql_run(db, "DELETE FROM facts WHERE " OF_REQUEST " AND value = ?2",
-			     SQL_ARGS(sql_text(code), sql_text(value)), f);
-	return rc <= 0 ? rc : update_open(db, code, "", f);
+	char code[REQUEST_CODE_SIZE];
+	int rc = find_code(db, step, code, f);
+	if (rc > 0)
+		rc = sql_amend(db,
+			       "UPDATE request_steps SET is_cancelled = ?2 "
+			       "WHERE event = ?1 AND is_cancelled <> ?2",
+			       SQL_ARGS(sql_event(step), sql_int(is_cancelled)), f);
+	return rc <= 0 ? rc : update_open(db, code, NULL, f);
 }
 
 int requests_have_cancelled_step(struct private_db *db, struct fault *f)
 {
-	int64_t ignored;
-	return sql_number(db, "SELECT 1 FROM facts WHERE name GLOB 'request/*' AND value GLOB ?",
-			  SQL_ARGS(sql_text(CANCELS "*")), &ignored, f);
+	return sql_number(db, "SELECT 1 FROM request_steps WHERE is_cancelled", NULL, &(int64_t){},
+			  f);
 }
 
-/* Marks the correction if it undoes a correction of the step. Returns 1 if so, 0 if not, or -1. */
-static int mark_restore(struct private_db *db, const char *step,
-			const uint8_t target[EVENT_ID_SIZE],
-			const uint8_t correction[EVENT_ID_SIZE], struct fault *f)
-{
-	return sql_run(
-		db,
-		"INSERT OR IGNORE INTO facts "
-		"SELECT 'request-restore/' || lower(hex(?3)), '' FROM facts WHERE name = ?1 "
-		"AND substr(name, -32) <> lower(hex(?2)) AND value NOT GLOB '0*' AND NOT EXISTS "
-		"(SELECT 1 FROM facts WHERE name = 'request-restore/' || lower(hex(?2)))",
-		SQL_ARGS(sql_text(step), sql_blob(target, EVENT_ID_SIZE),
-			 sql_blob(correction, EVENT_ID_SIZE)),
-		f);
-}
-
+/* A step can have two corrections, an edit and an undo. Undoing one of them takes it away, and
+ * undoing that restore adds it again. */
 int requests_correct(struct private_db *db, const uint8_t target[EVENT_ID_SIZE],
 		     const uint8_t correction[EVENT_ID_SIZE], struct fault *f)
 {
-	char name[NAME_SIZE];
-	int rc = find_step(db, target, name, f);
+	static const char add[] =
+		"INSERT OR IGNORE INTO request_corrections SELECT ?2, id, corrections > 0 AND "
+		"EXISTS (SELECT 1 FROM request_corrections WHERE event = ?1 AND NOT is_restore) "
+		"FROM request_steps WHERE " OF_EVENT;
+	static const char count[] =
+		"UPDATE request_steps SET corrections = corrections + iif(c.is_restore, -1, 1) "
+		"FROM request_corrections c WHERE c.event = ? AND id = c.step";
+	char code[REQUEST_CODE_SIZE];
+	int rc = find_code(db, target, code, f);
 	if (rc > 0)
-		rc = note_event(db, correction, name, f);
-	if (rc <= 0)
-		return rc;
-	/* A step can have two corrections, an edit and an undo, so the first digit is a count. */
-	rc = mark_restore(db, name, target, correction, f);
-	if (rc >= 0)
-		rc = sql_run(db,
-			     "UPDATE facts SET value = min(9, substr(value, 1, 1) + ?2) "
-			     "|| substr(value, 2) WHERE name = ?1",
-			     SQL_ARGS(sql_text(name), sql_int(rc > 0 ? -1 : 1)), f);
-	if (rc < 0)
-		return -1;
-	return update_open(db, cut_code(name), "", f);
+		rc = sql_run(db, add, SQL_ARGS(sql_event(target), sql_event(correction)), f);
+	if (rc > 0)
+		rc = sql_amend(db, count, SQL_ARGS(sql_event(correction)), f);
+	return rc <= 0 ? rc : update_open(db, code, NULL, f);
 }

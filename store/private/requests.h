@@ -2,9 +2,6 @@
  * Requests for equipment. A request is a sequence of steps, of which the last one that is not
  * undone gives its state. tracd adds a step for each event that names the request, however the
  * event was entered (daemon/privatedb/requests.c).
- *
- * The steps are rows of the table `facts`, and have no text. The texts are rows of `saved_answers`,
- * where names are found and erased. Released versions therefore still open the database.
  */
 #ifndef TRAC_PRIVATE_REQUESTS_H
 #define TRAC_PRIVATE_REQUESTS_H
@@ -15,8 +12,6 @@
 #include "store/private/db.h"
 
 #define REQUEST_CODE_SIZE sizeof "n-0123456789abcdef"
-/* The topics of all texts begin with this. */
-#define REQUEST_TOPIC "request-"
 
 /* The values are stored. The states from REQUEST_MET on are final. */
 enum request_state {

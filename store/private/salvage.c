@@ -23,6 +23,7 @@ struct copying {
 	sqlite3_stmt *select, *insert;
 	int64_t last; /* rowid */
 	bool has_lost;
+	private_conversion *convert;
 	struct salvage *result;
 };
 
@@ -80,23 +81,38 @@ static int copy_rows(struct copying *c, struct fault *f)
 	return 0;
 }
 
-static int copy_table(struct copying *c, const char *table, const char *parameters, struct fault *f)
+/* Prepares the statements for the columns that the source has. Sets has_lost if the source is
+ * unreadable. Without c->select, there is nothing to copy. */
+static int prepare_table(struct copying *c, const char *table, struct fault *f)
 {
-	char *select = sqlite3_mprintf("SELECT rowid, * FROM \"%w\" WHERE rowid > ? ORDER BY rowid",
-				       table);
-	char *insert = sqlite3_mprintf("INSERT INTO \"%w\" VALUES (%s)", table, parameters);
+	static const char list[] = "SELECT group_concat('\"' || name || '\"'), group_concat('?') "
+				   "FROM pragma_table_info(?)";
+	struct sql_rows r;
+	int status = SQLITE_OK;
+	sql_select(&r, c->from, list, SQL_ARGS(sql_text(table)));
+	if (sql_next(&r) && !sql_column_is_null(&r, 0)) {
+		char *select = sqlite3_mprintf(
+			"SELECT rowid, * FROM \"%w\" WHERE rowid > ? ORDER BY rowid", table);
+		char *insert = sqlite3_mprintf("INSERT INTO \"%w\" (%s) VALUES (%s)", table,
+					       sql_column_text(&r, 0), sql_column_text(&r, 1));
+		status = sqlite3_prepare_v2(c->to->sqlite, insert, -1, &c->insert, NULL);
+		c->has_lost = sqlite3_prepare_v2(c->from->sqlite, select, -1, &c->select, NULL);
+		sqlite3_free(select);
+		sqlite3_free(insert);
+	}
+	c->has_lost |= sql_finish(&r, f) < 0 || (!c->select && !private_is_outdated(c->from));
+	return status == SQLITE_OK ? 0 : connection_fault(c->to, status, f);
+}
+
+static int copy_table(struct copying *c, const char *table, struct fault *f)
+{
 	c->select = c->insert = NULL;
-	const int status = select && insert
-				   ? sqlite3_prepare_v2(c->to->sqlite, insert, -1, &c->insert, NULL)
-				   : SQLITE_NOMEM;
-	int rc = status == SQLITE_OK ? 0 : connection_fault(c->to, status, f);
-	c->has_lost = !c->from || sqlite3_prepare_v2(c->from->sqlite, select, -1, &c->select, NULL);
-	if (rc == 0 && !c->has_lost)
+	c->has_lost = !c->from;
+	int rc = c->from ? prepare_table(c, table, f) : 0;
+	if (rc == 0 && c->select)
 		rc = copy_rows(c, f);
 	sqlite3_finalize(c->select);
 	sqlite3_finalize(c->insert);
-	sqlite3_free(select);
-	sqlite3_free(insert);
 	char *list = c->result->incomplete;
 	const size_t used = strlen(list);
 	if (c->has_lost)
@@ -109,8 +125,7 @@ static int copy_table(struct copying *c, const char *table, const char *paramete
 static int copy_tables(struct copying *c, struct fault *f)
 {
 	static const char tables[] =
-		"SELECT name, (SELECT group_concat('?') FROM pragma_table_info(s.name))"
-		" FROM sqlite_schema s WHERE type = 'table' AND name NOT GLOB 'sqlite_*'"
+		"SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*'"
 		" AND name <> 'history' AND sql NOT GLOB '*WITHOUT ROWID' ORDER BY rowid";
 	struct sql_rows r;
 	int rc = 0;
@@ -118,7 +133,9 @@ static int copy_tables(struct copying *c, struct fault *f)
 		return -1;
 	sql_select(&r, c->to, tables, NULL);
 	while (rc == 0 && sql_next(&r))
-		rc = copy_table(c, sql_column_text(&r, 0), sql_column_text(&r, 1), f);
+		rc = copy_table(c, sql_column_text(&r, 0), f);
+	if (rc == 0 && c->from && private_is_outdated(c->from))
+		rc = c->convert(c->to, f);
 	const char *const orphans =
 		"DELETE FROM tray_items WHERE tray NOT IN (SELECT id FROM trays)";
 	if (sql_finish(&r, f) < 0 || rc < 0 || sql_run(c->to, orphans, NULL, f) < 0
@@ -130,22 +147,47 @@ static int copy_tables(struct copying *c, struct fault *f)
 
 /* --- the schema --- */
 
-/* Replaces the damaged pages of the schema with those of an empty database. They are the same in
- * every database of one version, because the schema never changes and VACUUM is never run. The
- * other pages of an empty database are leaves without cells. */
-static void restore_schema(sqlite3_file *empty, uint8_t *image, size_t size)
+/* Reads the next page of an empty database that belongs to its schema, from the offset *at on. Its
+ * other pages are leaves without cells. */
+static bool next_schema_page(sqlite3_file *empty, size_t *at, size_t size, uint8_t *page)
 {
 	static const uint8_t no_cells[2] = { 0 };
-	enum { CELL_COUNT_AT = 3, PAGE_COUNT_AT = 28 };
-	uint8_t page[VFS_PAGE_SIZE];
-	for (size_t at = 0; at < size; at += VFS_PAGE_SIZE) {
-		if (empty->pMethods->xRead(empty, page, sizeof page, (sqlite3_int64)at)
+	enum { CELL_COUNT_AT = 3 };
+	for (; *at < size; *at += VFS_PAGE_SIZE) {
+		if (empty->pMethods->xRead(empty, page, VFS_PAGE_SIZE, (sqlite3_int64)*at)
 		    != SQLITE_OK)
-			break;
-		const bool is_schema = at == 0 || memcmp(page + CELL_COUNT_AT, no_cells, 2) != 0;
-		if (is_schema && !vfs_is_intact(image + at, (int64_t)at))
+			return false;
+		if (*at == 0 || memcmp(page + CELL_COUNT_AT, no_cells, 2) != 0)
+			return true;
+	}
+	return false;
+}
+
+/* The first page is not compared, because it has counters. */
+static bool has_other_schema(sqlite3_file *empty, const uint8_t *image, size_t size)
+{
+	uint8_t page[VFS_PAGE_SIZE];
+	for (size_t at = VFS_PAGE_SIZE; next_schema_page(empty, &at, size, page);
+	     at += VFS_PAGE_SIZE) {
+		if (vfs_is_intact(image + at, (int64_t)at) && memcmp(image + at, page, sizeof page))
+			return true;
+	}
+	return false;
+}
+
+/* Replaces the damaged pages of the schema with those of an empty database. They are the same in
+ * every database of one format, because the schema never changes and VACUUM is never run. */
+static void restore_schema(sqlite3_file *empty, uint8_t *image, size_t size)
+{
+	enum { PAGE_COUNT_AT = 28 };
+	uint8_t page[VFS_PAGE_SIZE];
+	const size_t end = has_other_schema(empty, image, size) ? 0 : size;
+	for (size_t at = 0; next_schema_page(empty, &at, end, page); at += VFS_PAGE_SIZE) {
+		if (!vfs_is_intact(image + at, (int64_t)at))
 			memcpy(image + at, page, sizeof page);
 	}
+	if (!vfs_is_intact(image, 0))
+		return;
 	/* SQLite refuses a file that is shorter than its header states. */
 	put_u32(image + PAGE_COUNT_AT, (uint32_t)(size / VFS_PAGE_SIZE));
 	vfs_seal(image, 0);
@@ -175,12 +217,12 @@ static int write_working_copy(const char *path, const char *copy, struct private
 /* --- replacing the file --- */
 
 /* wal is NULL if the database has none. */
-static int build(const char *path, const char *wal, const char *fresh, struct salvage *out,
+static int build(const char *path, const char *wal, const char *fresh, struct copying c,
 		 struct fault *f)
 {
 	char copy[PATH_MAX + 16], wal_copy[PATH_MAX + 32];
 	struct fault why;
-	struct copying c = { .to = connection_create(fresh, 0660, f), .result = out };
+	c.to = connection_create(fresh, 0660, f);
 	snprintf(copy, sizeof copy, "%s-source", fresh);
 	snprintf(wal_copy, sizeof wal_copy, "%s-wal", copy);
 	unlink(copy);
@@ -201,7 +243,8 @@ static int build(const char *path, const char *wal, const char *fresh, struct sa
 	return rc;
 }
 
-int salvage_home(const char *home, struct salvage *out, struct fault *f)
+int salvage_home(const char *home, private_conversion *convert, struct salvage *out,
+		 struct fault *f)
 {
 	char directory[PATH_MAX - 64], path[PATH_MAX - 32], fresh[PATH_MAX], wal[PATH_MAX];
 	snprintf(directory, sizeof directory, "%s/" PRIVATE_DIRECTORY, home);
@@ -219,7 +262,8 @@ int salvage_home(const char *home, struct salvage *out, struct fault *f)
 	if (rc == 0 && has_wal)
 		rc = copies_set_aside(home, wal, f);
 	if (rc == 0)
-		rc = build(path, has_wal ? wal : NULL, fresh, out, f);
+		rc = build(path, has_wal ? wal : NULL, fresh,
+			   (struct copying){ .convert = convert, .result = out }, f);
 	if (rc == 0)
 		private_remove_side_files(path);
 	if (rc == 0 && rename(fresh, path) < 0)

@@ -2,7 +2,7 @@
 #ifndef TRAC_PRIVATE_SALVAGE_H
 #define TRAC_PRIVATE_SALVAGE_H
 
-#include "store/private/db.h"
+#include "store/private/rewrite.h"
 
 struct salvage {
 	uint64_t rows;        /* that were copied */
@@ -10,7 +10,9 @@ struct salvage {
 };
 
 /* Replaces the database of a home, and keeps the old file in COPIES_DAMAGED. tracd must be stopped.
- * The new database has a new history, so older backups are not replaced by backups of it. */
-int salvage_home(const char *home, struct salvage *out, struct fault *f);
+ * The new database has a new history, so older backups are not replaced by backups of it.
+ * `convert` is applied to the rows of an earlier format. */
+int salvage_home(const char *home, private_conversion *convert, struct salvage *out,
+		 struct fault *f);
 
 #endif

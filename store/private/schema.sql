@@ -7,7 +7,7 @@
 -- Every table that is not derived has a rowid, by which a repair skips damaged pages (salvage.c).
 PRAGMA page_size = 4096;
 BEGIN;
-PRAGMA user_version = 1;
+PRAGMA user_version = 2;
 
 -- === The database itself ========================================================================
 
@@ -18,7 +18,7 @@ CREATE TABLE history (
 	mark   INTEGER NOT NULL -- random
 );
 
--- Single values; facts.h lists the names. Removals and requests are here too.
+-- Single values; facts.h lists the names.
 CREATE TABLE facts (
 	name  TEXT NOT NULL UNIQUE,
 	value NOT NULL
@@ -29,6 +29,34 @@ CREATE TABLE facts (
 CREATE TABLE migrated_files (
 	name   TEXT NOT NULL,
 	sha256 BLOB NOT NULL
+);
+
+-- What was removed on purpose, so that a restore removes it again (removals.h).
+CREATE TABLE removals (
+	id     INTEGER NOT NULL UNIQUE CHECK (id > 0), -- random
+	digest INTEGER NOT NULL,
+	is_due INTEGER NOT NULL DEFAULT 0 CHECK (is_due IN (0, 1))
+);
+CREATE INDEX removals_by_digest ON removals (digest);
+
+-- === Other members (members.h) ==================================================================
+
+-- The newest SignedListing of each member.
+CREATE TABLE member_listings (
+	member  TEXT NOT NULL UNIQUE,
+	listing BLOB NOT NULL
+);
+
+-- At a server: a time on the last day on which each member was connected.
+CREATE TABLE member_contacts (
+	member  TEXT NOT NULL UNIQUE,
+	time_ms INTEGER NOT NULL
+);
+
+-- The number of entries of each log whose delivery errors have been applied to the requests.
+CREATE TABLE delivery_positions (
+	origin  TEXT NOT NULL UNIQUE,
+	entries INTEGER NOT NULL CHECK (entries >= 0)
 );
 
 -- === Typed texts (texts.h) ======================================================================
@@ -57,7 +85,7 @@ CREATE INDEX text_keys_by_text ON text_keys (text);
 CREATE TABLE recipients (
 	id         INTEGER PRIMARY KEY,
 	event      BLOB NOT NULL UNIQUE,       -- the event's id
-	month      INTEGER NOT NULL,           -- year * 12 + month - 1
+	month      INTEGER NOT NULL,           -- MONTH_NUMBER()
 	is_leaving INTEGER NOT NULL DEFAULT 0, -- 1: delete the row once its month has been reported
 	sealed     BLOB NOT NULL               -- nonce (16 bytes), then an encrypted Recipient message
 );
@@ -86,6 +114,12 @@ CREATE TABLE counter_months (
 	sealed BLOB NOT NULL
 ) WITHOUT ROWID;
 
+-- What deleted recipients had added to those sums. It cannot be computed again.
+CREATE TABLE counter_forgotten (
+	month  INTEGER NOT NULL UNIQUE,
+	sealed BLOB NOT NULL
+);
+
 -- Derived: events whose row in recipients was replaced or deleted, until their block is expired.
 CREATE TABLE counter_changes (event BLOB PRIMARY KEY) WITHOUT ROWID;
 CREATE TRIGGER recipients_removed AFTER DELETE ON recipients
@@ -97,6 +131,61 @@ CREATE TRIGGER file_migrated AFTER INSERT ON migrated_files BEGIN
 	DELETE FROM counter_blocks;
 	DELETE FROM counter_months;
 END;
+
+-- The commune of the household that a hand-over has equipped.
+CREATE TABLE household_communes (
+	event   BLOB NOT NULL UNIQUE CHECK (length(event) = 16),
+	commune TEXT NOT NULL
+);
+
+-- === Requests for equipment (requests.h) ========================================================
+
+-- The texts of a request. A request without any has no row.
+CREATE TABLE requests (
+	id         INTEGER PRIMARY KEY,
+	code       TEXT NOT NULL UNIQUE, -- 'n-0123456789ab'
+	person     TEXT NOT NULL DEFAULT '',
+	prescriber TEXT NOT NULL DEFAULT '',
+	commune    TEXT NOT NULL DEFAULT '',
+	district   TEXT NOT NULL DEFAULT '',
+	charter    TEXT NOT NULL DEFAULT '',
+	reference  TEXT NOT NULL DEFAULT '',
+	contact    TEXT NOT NULL DEFAULT '',
+	note       TEXT NOT NULL DEFAULT ''
+);
+
+-- A step does not refer to requests, because it outlives the texts.
+CREATE TABLE request_steps (
+	id           INTEGER PRIMARY KEY, -- order of recording
+	event        BLOB NOT NULL UNIQUE CHECK (length(event) = 16),
+	code         TEXT NOT NULL,
+	state        INTEGER NOT NULL CHECK (state BETWEEN 0 AND 6), -- enum request_state
+	time_ms      INTEGER NOT NULL,
+	zone_minutes INTEGER NOT NULL,
+	device_type  INTEGER NOT NULL, -- 0 unless this step opens the request
+	public       INTEGER NOT NULL,
+	is_urgent    INTEGER NOT NULL CHECK (is_urgent IN (0, 1)),
+	device       TEXT NOT NULL DEFAULT '',
+	corrections  INTEGER NOT NULL DEFAULT 0 CHECK (corrections >= 0), -- those in force
+	is_cancelled INTEGER NOT NULL DEFAULT 0 CHECK (is_cancelled IN (0, 1)) -- by a delivery error
+);
+CREATE INDEX request_steps_by_code ON request_steps (code);
+
+-- The events that have edited, undone or restored a step.
+CREATE TABLE request_corrections (
+	event      BLOB NOT NULL UNIQUE CHECK (length(event) = 16),
+	step       INTEGER NOT NULL REFERENCES request_steps,
+	is_restore INTEGER NOT NULL CHECK (is_restore IN (0, 1))
+);
+
+-- The states of the open requests, so that their list reads no closed one.
+CREATE TABLE open_requests (
+	code  TEXT NOT NULL UNIQUE,
+	state INTEGER NOT NULL CHECK (state BETWEEN 0 AND 2)
+);
+
+-- Hand-overs that cite a request that did not exist.
+CREATE TABLE unmatched_hand_overs (event BLOB NOT NULL UNIQUE CHECK (length(event) = 16));
 
 -- === Work at the bench ==========================================================================
 
@@ -125,7 +214,8 @@ CREATE INDEX actions_by_undone ON actions (subject) WHERE kind = 'undo';
 -- Devices that were scanned for an operation that is not recorded yet.
 CREATE TABLE trays (
 	id      INTEGER PRIMARY KEY,
-	worker  TEXT NOT NULL, -- '' if the tray is set aside
+	station INTEGER CHECK (station > 0), -- the workstation; NULL if the tray is set aside
+	worker  TEXT NOT NULL, -- who has last used it
 	action  TEXT NOT NULL,
 	answers TEXT NOT NULL  -- FIELD=VALUE, separated by tabs
 );
@@ -183,13 +273,17 @@ CREATE TABLE donors (
 CREATE INDEX donors_by_number ON donors (number);
 CREATE INDEX donors_by_name ON donors (folded);
 
--- The last certificate that was created for a donor and a year. Its files are not kept.
+-- The last certificate that was created for each choice of devices. Its files are not kept.
 CREATE TABLE certificates (
-	id      INTEGER PRIMARY KEY,
-	donor   TEXT NOT NULL, -- SIRET, SIREN or RNA; never a name
-	year    INTEGER NOT NULL,
-	time_ms INTEGER NOT NULL,
-	devices INTEGER NOT NULL,
+	id           INTEGER PRIMARY KEY,
+	selection    TEXT UNIQUE, -- a key for that choice; NULL for those of version 1.3.0
+	donor        TEXT,        -- of a yearly one: its number or certificate_key(); never a name
+	donor_number TEXT NOT NULL DEFAULT '', -- SIRET, SIREN or RNA
+	year         INTEGER NOT NULL CHECK (year >= 0),
+	is_of_lot    INTEGER NOT NULL DEFAULT 0 CHECK (is_of_lot IN (0, 1)),
+	time_ms      INTEGER NOT NULL,
+	devices      INTEGER NOT NULL CHECK (devices >= 0),
+	claims       BLOB NOT NULL DEFAULT x'' CHECK (length(claims) % 8 = 0), -- sorted hashes
 	UNIQUE (donor, year)
 );
 
@@ -203,8 +297,14 @@ CREATE TABLE imported_lists (
 );
 CREATE INDEX imported_lists_by_hash ON imported_lists (sha256);
 
+-- Keyed hashes of the cells of each imported row of a register, by which its edits are found.
+CREATE TABLE imported_rows (
+	arrival TEXT NOT NULL UNIQUE, -- a part of the id of the row's arrival, in hexadecimal
+	hashes  TEXT NOT NULL
+);
+
 -- Answers that are proposed again: the column mappings and date formats of lists, and the position
--- on the last sheet of labels. The texts of requests are here too (requests.h).
+-- on the last sheet of labels.
 CREATE TABLE saved_answers (
 	id    INTEGER PRIMARY KEY,
 	topic TEXT NOT NULL, -- see saved_answers.h
@@ -274,6 +374,13 @@ CREATE TABLE person (
 );
 CREATE INDEX person_by_code ON person (code);
 CREATE INDEX person_by_name ON person (name_key);
+
+-- Entries of the address book that were merged into a main entry (people.h).
+CREATE TABLE merged_people (
+	code TEXT NOT NULL UNIQUE,
+	main TEXT NOT NULL CHECK (main <> code)
+);
+CREATE INDEX merged_people_by_main ON merged_people (main);
 
 -- Events of other members that still contain a name that was erased here.
 CREATE TABLE erased (
@@ -428,6 +535,33 @@ CREATE TRIGGER placements_changed AFTER UPDATE OF reserved_for, shelf, device ON
 		old.shelf, old.device));
 	INSERT INTO name_word_change VALUES (1, 10, new.rowid, name_words(10, new.reserved_for,
 		new.shelf, new.device));
+END;
+
+CREATE TRIGGER requests_added AFTER INSERT ON requests BEGIN
+	INSERT INTO name_word_change VALUES (1, 12, new.rowid, name_words(12, new.person,
+		new.prescriber, new.commune, new.reference, new.contact, new.note));
+END;
+CREATE TRIGGER requests_removed AFTER DELETE ON requests BEGIN
+	INSERT INTO name_word_change VALUES (0, 12, old.rowid, name_words(12, old.person,
+		old.prescriber, old.commune, old.reference, old.contact, old.note));
+END;
+CREATE TRIGGER requests_changed AFTER UPDATE OF person, prescriber, commune, reference, contact, note
+	ON requests BEGIN
+	INSERT INTO name_word_change VALUES (0, 12, old.rowid, name_words(12, old.person,
+		old.prescriber, old.commune, old.reference, old.contact, old.note));
+	INSERT INTO name_word_change VALUES (1, 12, new.rowid, name_words(12, new.person,
+		new.prescriber, new.commune, new.reference, new.contact, new.note));
+END;
+
+CREATE TRIGGER request_steps_added AFTER INSERT ON request_steps BEGIN
+	INSERT INTO name_word_change VALUES (1, 13, new.rowid, name_words(13, new.device));
+END;
+CREATE TRIGGER request_steps_removed AFTER DELETE ON request_steps BEGIN
+	INSERT INTO name_word_change VALUES (0, 13, old.rowid, name_words(13, old.device));
+END;
+CREATE TRIGGER request_steps_changed AFTER UPDATE OF device ON request_steps BEGIN
+	INSERT INTO name_word_change VALUES (0, 13, old.rowid, name_words(13, old.device));
+	INSERT INTO name_word_change VALUES (1, 13, new.rowid, name_words(13, new.device));
 END;
 
 COMMIT;

@@ -135,11 +135,16 @@ void sql_note_removal(struct private_db *db)
 	db->has_deleted = db->has_removed = true;
 }
 
-int connection_run(struct private_db *db, const char *sql, struct fault *f)
+int sql_note(struct private_db *db, const char *sql, const struct sql_value *args, struct fault *f)
 {
 	struct sql_rows r;
-	sql_select(&r, db, sql, NULL);
+	sql_select(&r, db, sql, args);
 	return sql_finish(&r, f);
+}
+
+int connection_run(struct private_db *db, const char *sql, struct fault *f)
+{
+	return sql_note(db, sql, NULL, f);
 }
 
 int sql_number(struct private_db *db, const char *sql, const struct sql_value *args, int64_t *out,

@@ -18,8 +18,9 @@
  *    tracd uses daemon/privatedb/privatedb.h instead.
  *
  * To change a released schema, increment user_version in schema.sql and SCHEMA_VERSION in db.c, and
- * add an upgrade step that copies the rows into a new file. Do not use ALTER TABLE: trac store
- * repair copies damaged schema pages from a new database, so the pages of both must be identical.
+ * extend store/upgrade/private_db.c, which copies the rows into a new file. Do not use ALTER TABLE:
+ * trac store repair copies damaged schema pages from a new database, so the pages of both must be
+ * identical.
  *
  * Tests may read the database with private_sql, but a write would look like damage.
  */
@@ -49,6 +50,9 @@ int sql_run(struct private_db *db, const char *sql, const struct sql_value *args
  * may stay in the WAL, which saves the flushes of a purge. */
 int sql_amend(struct private_db *db, const char *sql, const struct sql_value *args,
 	      struct fault *f);
+/* The same for bookkeeping. Outside a transaction it adds nothing to the history, so a new database
+ * still counts as unused. Returns 0 or -1. */
+int sql_note(struct private_db *db, const char *sql, const struct sql_value *args, struct fault *f);
 /* Notes that the user has asked for a deletion: see private_end_operation(). Call it in the
  * transaction of that deletion. */
 void sql_note_removal(struct private_db *db);

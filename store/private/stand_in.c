@@ -69,7 +69,7 @@ struct private_db *stand_in_open(const char *home, const char *directory)
 	snprintf(path, sizeof path, "%s/" PRIVATE_PATH, home);
 	snprintf(copy, sizeof copy, "%s/" COPY_NAME, directory);
 	remove_copy(copy); /* A crash may have left one. */
-	struct private_db *db = private_open(home, PRIVATE_READ, &why);
+	struct private_db *db = private_open(home, PRIVATE_AS_STORED, &why);
 	const bool is_needed = !db && why.code != FAULT_BUSY && !private_is_damage(&why);
 	private_close(db);
 	if (!is_needed || !realpath(path, original))

@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/tree/tree.h"
 #include "store/private/removals.h"
 
-#define DAY_MS INT64_C(86400000)
 #define COLUMNS "id, name, scopes, created_ms, used_ms"
 
 const char *token_scope_name(enum token_scope scope)

@@ -20,18 +20,19 @@ static int select_items(struct private_db *db, int64_t tray, const struct tray_v
 	return sql_finish(&r, f) < 0 ? -1 : rc;
 }
 
-int trays_select(struct private_db *db, const char *worker, const struct tray_visitor *visitor,
+int trays_select(struct private_db *db, int64_t station, const struct tray_visitor *visitor,
 		 struct fault *f)
 {
 	struct sql_rows r;
 	int rc = 0;
-	sql_select(
-		&r, db,
-		"SELECT id, worker, action, answers FROM trays WHERE ?1 IS NULL OR worker = ?1 ORDER BY id",
-		SQL_ARGS(sql_text(worker)));
+	sql_select(&r, db,
+		   "SELECT id, station, worker, action, answers FROM trays "
+		   "WHERE ? IN (0, station) ORDER BY id",
+		   SQL_ARGS(sql_int(station)));
 	while (rc == 0 && sql_next(&r)) {
-		const struct tray_row row = { sql_column_int(&r, 0), sql_column_text(&r, 1),
-					      sql_column_text(&r, 2), sql_column_text(&r, 3) };
+		const struct tray_row row = { sql_column_int(&r, 0), sql_column_int(&r, 1),
+					      sql_column_text(&r, 2), sql_column_text(&r, 3),
+					      sql_column_text(&r, 4) };
 		rc = visitor->tray(visitor->ctx, &row, f);
 		if (rc == 0)
 			rc = select_items(db, row.id, visitor, f);
@@ -54,11 +55,12 @@ int trays_store(struct private_db *db, struct tray_row *row, struct fault *f)
 {
 	return upsert(
 		db,
-		"INSERT INTO trays (id, worker, action, answers) VALUES (nullif(?1, 0), ?2, ?3, ?4) "
-		"ON CONFLICT (id) DO UPDATE SET (worker, action, answers) = (?2, ?3, ?4) "
-		"WHERE (worker, action, answers) <> (?2, ?3, ?4)",
-		SQL_ARGS(sql_int(row->id), sql_text(row->worker), sql_text(row->action),
-			 sql_text(row->answers)),
+		"INSERT INTO trays (id, station, worker, action, answers) "
+		"VALUES (nullif(?1, 0), nullif(?2, 0), ?3, ?4, ?5) ON CONFLICT (id) DO UPDATE "
+		"SET (station, worker, action, answers) = (excluded.station, ?3, ?4, ?5) "
+		"WHERE (station, worker, action, answers) IS NOT (excluded.station, ?3, ?4, ?5)",
+		SQL_ARGS(sql_int(row->id), sql_int(row->station), sql_text(row->worker),
+			 sql_text(row->action), sql_text(row->answers)),
 		&row->id, f);
 }
 

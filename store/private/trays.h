@@ -7,6 +7,7 @@
 /* The columns are described in schema.sql. An id of 0 denotes a row that is not stored yet. */
 struct tray_row {
 	int64_t id;
+	int64_t station; /* 0: the tray is set aside */
 	const char *worker, *action, *answers;
 };
 struct tray_item_row {
@@ -21,9 +22,9 @@ struct tray_visitor {
 	int (*item)(void *ctx, const struct tray_item_row *row, struct fault *f);
 	void *ctx;
 };
-/* Visits the trays of a worker, or all if `worker` is NULL. Each tray is followed by its items, in
- * the order of scanning. */
-int trays_select(struct private_db *db, const char *worker, const struct tray_visitor *visitor,
+/* Visits the trays of a workstation, or all if `station` is 0. Each tray is followed by its items,
+ * in the order of scanning. */
+int trays_select(struct private_db *db, int64_t station, const struct tray_visitor *visitor,
 		 struct fault *f);
 
 /* Both update the row, or add it and set its id. */

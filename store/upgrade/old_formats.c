@@ -120,7 +120,6 @@ static int import_list(struct old_import *x, char *line)
 static int import_tray(struct old_import *x, char *line)
 {
 	const char *cell[4];
-	int64_t has_one;
 	if (split(line, "\t", cell, 4) < 3)
 		return 0;
 	if (strcmp(cell[0], "tray")) {
@@ -128,12 +127,7 @@ static int import_tray(struct old_import *x, char *line)
 					      cell[2] };
 		return x->tray ? stored(trays_store_item(x->db, &item, x->fault)) : 0;
 	}
-	const int result = sql_number(x->db, "SELECT 1 FROM trays WHERE worker = ?",
-				      SQL_ARGS(sql_text(cell[1])), &has_one, x->fault);
-	if (result < 0)
-		return -1;
-	/* A worker has one tray, so a second one is set aside. */
-	struct tray_row tray = { 0, has_one ? "" : cell[1], cell[2], cell[3] };
+	struct tray_row tray = { .worker = cell[1], .action = cell[2], .answers = cell[3] };
 	const int rc = trays_store(x->db, &tray, x->fault);
 	x->tray = tray.id;
 	return stored(rc);

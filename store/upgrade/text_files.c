@@ -126,10 +126,7 @@ int upgrade_check_done(const char *home, struct fault *f)
 	snprintf(marker, sizeof marker, "%s/" PRIVATE_CREATED, home);
 	if (access(marker, F_OK) == 0 || !upgrade_has_text_files(home))
 		return 0;
-	return fault_set(f, FAULT_UNAVAILABLE,
-			 "%.300s contains private data in the files of an older version. Start or "
-			 "restart tracd, which converts them, then try again",
-			 home);
+	return private_refuse_outdated(home, f);
 }
 
 /* --- importing --- */

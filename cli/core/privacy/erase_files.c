@@ -201,14 +201,14 @@ static int add_mention(void *files, enum mention_source source, const struct men
 		[MENTION_REVIEW_ITEM] = N_("item to review"),
 		[MENTION_PLACEMENT] = N_("reservation or shelf"),
 		[MENTION_REPORT] = N_("report in the inbox"),
+		[MENTION_REQUEST] = N_("request for equipment"),
+		[MENTION_REQUEST_STEP] = N_("request for equipment"),
 	};
 	struct erase_files *e = files;
 	char excerpt[NAME_EXCERPT_SIZE];
 	(void)f;
 	name_excerpt(e->name, (const uint8_t *)m->text, strlen(m->text), excerpt);
-	const bool is_request = source == MENTION_SAVED_ANSWER
-				&& !strncmp(m->about, REQUEST_TOPIC, strlen(REQUEST_TOPIC));
-	add_text(e, is_request ? N_("request for equipment") : place[source], excerpt);
+	add_text(e, place[source], excerpt);
 	return 0;
 }
 

@@ -169,16 +169,15 @@ static void add_request(struct search *s, const struct request *r, bool is_own)
 	buffer_clear(&line);
 }
 
-/* Returns false if the saved text is not the name in a request. */
+/* Returns false if the text of a request is not its name. */
 static bool add_named_request(struct search *s, const struct mention *m, bool is_own)
 {
-	static const char topic[] = REQUEST_TOPIC "person ";
 	struct fault ignored; /* the text alone is listed then */
 	struct request r;
-	if (strncmp(m->about, topic, strlen(topic)) != 0)
+	if (strcmp(m->column, "person") != 0)
 		return false;
 	struct private_db *db = private_open(s->q->home, PRIVATE_READ, &ignored);
-	const bool is_found = db && requests_get(db, m->about + strlen(topic), &r, &ignored) > 0;
+	const bool is_found = db && requests_get(db, m->about, &r, &ignored) > 0;
 	private_close(db);
 	if (is_found)
 		add_request(s, &r, is_own);
@@ -219,7 +218,7 @@ static void add_mention(struct search *s, enum mention_source source, const stru
 		    "%s  %s  %s", day_text(s, m->day, day), safe(m->about), safe_sentence(m->text));
 	else if (source == MENTION_REVIEW_ITEM)
 		add_row(s, m, is_own);
-	else if (!is_listed && !(source == MENTION_SAVED_ANSWER && add_named_request(s, m, is_own)))
+	else if (!is_listed && !(source == MENTION_REQUEST && add_named_request(s, m, is_own)))
 		add_other(s, m, name);
 }
 

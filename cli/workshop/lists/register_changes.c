@@ -14,7 +14,7 @@
 #include "proto/event/keys.h"
 #include "proto/tree/digest.h"
 #include "proto/wire/unpack.h"
-#include "store/private/facts.h"
+#include "store/private/imported_lists.h"
 
 #define WIPES (((1u << LIST_DISKS_MAX) - 1) << ROW_WIPE)
 #define EXITS (1u << ROW_EXIT | 1u << ROW_SECOND_EXIT)
@@ -305,14 +305,13 @@ static void hash_row(const struct register_import *r, struct row_plan *p)
 /* --- stored hashes: for each, a letter for the step, one for the field, and eight digits --- */
 
 #define ENTRY_SIZE 10
-#define NAME_SIZE (sizeof FACT_LIST_ROW + 2 * (size_t)(COPY_ID_HEAD + COPY_ID_TAIL))
+#define NAME_SIZE (1 + 2 * (size_t)(COPY_ID_HEAD + COPY_ID_TAIL))
 
 /* All versions of an arrival share these bytes. */
-static const char *fact_name(const uint8_t *arrival, char out[NAME_SIZE])
+static const char *row_key(const uint8_t *arrival, char out[NAME_SIZE])
 {
-	char *end = out + snprintf(out, NAME_SIZE, "%s", FACT_LIST_ROW);
-	hex_write(end, arrival, COPY_ID_HEAD);
-	hex_write(end + 2 * (size_t)COPY_ID_HEAD, arrival + EVENT_ID_SIZE - COPY_ID_TAIL,
+	hex_write(out, arrival, COPY_ID_HEAD);
+	hex_write(out + 2 * (size_t)COPY_ID_HEAD, arrival + EVENT_ID_SIZE - COPY_ID_TAIL,
 		  COPY_ID_TAIL);
 	return out;
 }
@@ -323,7 +322,7 @@ int changes_read(struct register_import *r, struct row_plan *p, const uint8_t *a
 	char name[NAME_SIZE], digits[9] = "";
 	struct buffer text = { .max = (size_t)ROW_STEPS * TRACKED_MAX * ENTRY_SIZE };
 	p->earlier = (struct row_hashes){ 0 };
-	const int rc = arrival ? fact_get_text(r->db, fact_name(arrival, name), &text, f) : 0;
+	const int rc = arrival ? imported_row_get(r->db, row_key(arrival, name), &text, f) : 0;
 	for (size_t at = 0; rc > 0 && at + ENTRY_SIZE <= text.used; at += ENTRY_SIZE) {
 		const unsigned step = text.data[at] - (unsigned)'a',
 			       field = text.data[at + 1] - (unsigned)'0';
@@ -342,7 +341,7 @@ bool changes_exist(struct register_import *r, const uint8_t *id)
 	char name[NAME_SIZE];
 	struct buffer text = { .max = (size_t)ROW_STEPS * TRACKED_MAX * ENTRY_SIZE };
 	/* changes_read() reports a failure of the database. */
-	const int rc = fact_get_text(r->db, fact_name(id, name), &text, &(struct fault){ 0 });
+	const int rc = imported_row_get(r->db, row_key(id, name), &text, &(struct fault){ 0 });
 	buffer_clear(&text);
 	return rc > 0;
 }
@@ -353,7 +352,7 @@ void changes_queue(struct register_import *r, const struct row_plan *p)
 	uint8_t bytes[4];
 	if (p->is_undone || !memcmp(&p->hashes, &p->earlier, sizeof p->hashes))
 		return;
-	write_value(&r->cells.unsaved, fact_name(p->row->arrival, name));
+	write_value(&r->cells.unsaved, row_key(p->row->arrival, name));
 	for (unsigned step = 0; step < ROW_STEPS; step++) {
 		for (unsigned i = 0; i < TRACKED_MAX; i++) {
 			if (!p->hashes.of[step][i])
@@ -372,7 +371,7 @@ void changes_forget(struct register_import *r, const struct register_row *row)
 {
 	struct buffer *all = &r->cells.unsaved;
 	char name[NAME_SIZE];
-	fact_name(row->arrival, name);
+	row_key(row->arrival, name);
 	for (size_t at = 0, size; at < all->used; at += size) {
 		char *entry = (char *)all->data + at;
 		size = strlen(entry) + 1;
@@ -391,8 +390,7 @@ int changes_store(struct register_import *r, struct fault *f)
 	int rc = buffer_check(&r->cells.unsaved, FAULT_WORDS("the list"), f);
 	for (size_t left = r->cells.unsaved.used; rc == 0 && left > 0;) {
 		const char *value = name + strlen(name) + 1, *next = value + strlen(value) + 1;
-		rc = fact_set_text(r->db, name,
-				   (struct span){ (const uint8_t *)value, strlen(value) }, f);
+		rc = imported_row_set(r->db, name, value, f);
 		left -= (size_t)(next - name);
 		name = next;
 	}

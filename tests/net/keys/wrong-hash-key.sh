@@ -2,24 +2,21 @@
 # A wrong hash.key is reported at a restore and at the start, and no data is deleted because of it.
 # area: keys
 # cost: waiting
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
-# shellcheck source=tests/net/ledger/journal.bash
+. "$(dirname "$0")/../begin.bash"
 . tests/net/ledger/journal.bash
 confirming never_received
 
 households_are() {
 	assert_json ".figures[0] | $1" trac shop indicators I03 --to 2026-10 --json
 }
-totals() { private_sql shop "SELECT hex(value) FROM facts WHERE name GLOB 'forgotten/*'"; }
+totals() { private_sql shop "SELECT hex(sealed) FROM counter_forgotten"; }
 use_key() { install -m 600 "$WORK/$1" "$WORK/shop/keys/hash.key"; }
 printf '%064d\n' 7 >"$WORK/wrong.key"
 
 say "version 1.2.0 stored no check value"
 open_stored no-check-value 1.2.0
-total=$(totals)
+total=$(private_sql shop "SELECT hex(value) FROM facts WHERE name GLOB 'forgotten/*'")
+[ "$total" ] || fail "the stored data has no total of forgotten recipients"
 cp "$WORK/shop/keys/hash.key" "$WORK/right.key"
 use_key wrong.key
 mv "$WORK/shop/keys" "$WORK/keys"

@@ -1,5 +1,5 @@
 /* A preloaded library that kills the process just before its KILL_AT-th call that flushes, renames
- * or removes a file. */
+ * or removes a file. With KILL_AT_WRITES, the writes of SQLite count too. */
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
@@ -25,6 +25,13 @@ int fdatasync(int fd)
 {
 	count_call();
 	return (int)syscall(SYS_fdatasync, fd);
+}
+
+ssize_t pwrite64(int fd, const void *data, size_t size, off64_t offset)
+{
+	if (getenv("KILL_AT_WRITES"))
+		count_call();
+	return syscall(SYS_pwrite64, fd, data, size, offset);
 }
 
 int unlink(const char *path)

@@ -14,11 +14,14 @@
 /* A whole table is "name.*". */
 static const char without_names[] =
 	/* Only tracd can read these, and it searches the recipients. */
-	" recipients.* counter_blocks.* counter_months.* counter_changes.*"
+	" recipients.* counter_blocks.* counter_months.* counter_changes.* counter_forgotten.*"
 	/* These are derived from other columns, and change with them. */
 	" name_word.* texts.folded donors.folded person.name_key"
 	/* These hold the product's own words, dates, codes and hashes. */
 	" facts.* migrated_files.* text_keys.* certificates.* imported_lists.* erased.* tokens.*"
+	" member_listings.* member_contacts.* delivery_positions.* imported_rows.* merged_people.*"
+	" household_communes.* open_requests.* request_corrections.* unmatched_hand_overs.*"
+	" requests.code requests.district requests.charter request_steps.event request_steps.code"
 	" actions.id actions.kind actions.hand_over actions.entries actions.events trays.action"
 	" tray_items.place placements.event placements.due placements.correction notes.day"
 	" donors.number saved_answers.topic saved_answers.key person.code review_items.state"
@@ -37,7 +40,7 @@ static bool is_listed(const char *table, const char *column)
 	return strstr(without_names, one) || strstr(without_names, all);
 }
 
-/* Inserts a row that has the name in one column, and 0 or '' in the others. */
+/* Inserts a row that has the name in one column, and 1, '' or 16 zero bytes in the others. */
 static void plant(struct private_db *db, const char *table, const char *column)
 {
 	char sql[1024];
@@ -45,7 +48,8 @@ static void plant(struct private_db *db, const char *table, const char *column)
 	sql_select(
 		&r, db,
 		"SELECT group_concat(CASE WHEN name = ?2 THEN '''for Guivarch''' WHEN pk THEN 'NULL'"
-		" WHEN type = 'INTEGER' THEN '0' ELSE '''''' END) FROM pragma_table_info(?1)",
+		" WHEN type = 'INTEGER' THEN '1' WHEN type = 'BLOB' THEN 'zeroblob(16)'"
+		" ELSE '''''' END) FROM pragma_table_info(?1)",
 		SQL_ARGS(sql_text(table), sql_text(column)));
 	assert_true(sql_next(&r));
 	snprintf(sql, sizeof sql, "INSERT INTO %s VALUES (%s)", table, sql_column_text(&r, 0));

@@ -141,7 +141,7 @@ static void emptied_and_newer_files_are_refused(void **state)
 {
 	(void)state;
 	struct private_db *db = open_home(PRIVATE_WRITE);
-	assert_int_not_equal(sql_run(db, "PRAGMA user_version = 2", NULL, &f), -1);
+	assert_int_not_equal(sql_run(db, "PRAGMA user_version = 3", NULL, &f), -1);
 	private_close(db);
 	assert_null(private_open(home, PRIVATE_WRITE, &f));
 	assert_int_equal(f.code, FAULT_CONFIG);
