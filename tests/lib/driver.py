@@ -30,6 +30,7 @@ class Workshop:
                           XDG_DATA_HOME=state)
         self.environment = dict(self.plain, **(environment or {}))
         self.tracd = self.web = self.command = None
+        self.cookies = {}
         self.last_reply = ''  # for the report of a failure
 
     def argv(self, *words, program='trac'):
@@ -70,7 +71,7 @@ class Workshop:
         self.web = self.spawn(self.argv('web', '--no-browser', '--json'), stdout=subprocess.PIPE)
         with self.web.stdout:
             address = urllib.parse.urlsplit(json.loads(self.web.stdout.readline())['address'])
-        self.host, self.cookies = address.netloc, {}
+        self.host = address.netloc
         self.get(re.search(r'url=([^"]*)"', self.get('/?' + address.query))[1])
         self.form = re.search(r'name="form" value="([^"]*)"', self.get('/'))[1]
         self.post('/who', {'name': volunteer})

@@ -73,17 +73,19 @@ check(life("TRY0WIPED1").state !== "distributed", "it cannot be taken back")
 await p.go("/tray")
 await press("Oui")                        // it is TRY0WIPED1
 await at(".load").getByText("TRY0WIPEDI").waitFor({ state: "detached" })
-// To age the tray, the same worker picks it up again on a trac web whose clock is 31 minutes slow.
+// To age the tray, the same browser picks it up again on a trac web whose clock is 31 minutes slow.
 const folder = mkdtempSync(join(tmpdir(), "trac-tray-"))
 const slow = spawn(TRAC, ["--home", HOME_DIR, "web", "--no-browser", "--json"], { env: { ...process.env,
 	XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder, LD_PRELOAD: LATE, LATE_S: -31 * 60 } })
 try {
-	const earlier = await person({ address: await new Promise(started =>
-		slow.stdout.once("data", text => started(JSON.parse(text).address))) })
-	await post(earlier, "/who", { name: "Odile" })
+	const address = await new Promise(started =>
+		slow.stdout.once("data", text => started(JSON.parse(text).address)))
+	const earlier = { page: await page.context().newPage() }
+	await earlier.page.goto(address)
+	await earlier.page.waitForURL(new URL("/", address).href)
 	await post(earlier, "/tray", { do: "aside" })
 	await post(earlier, "/tray", { do: "take", code: "TRY0WIPED1" })
-	await earlier.close()
+	await earlier.page.close()
 } finally {
 	slow.kill()
 }

@@ -199,8 +199,8 @@ static void write_gather(struct visit *v)
 {
 	struct trays t;
 	struct fault ignored;
-	const int rc = trays_open_own(&t, v->web->c->home, visit_who(v), false, &ignored);
-	const unsigned seen = rc == 0 ? tray_count(tray_of(&t, visit_who(v)), TRAY_SEEN) : 0;
+	const int rc = trays_open_own(&t, v->web->c->home, v->who->station, false, &ignored);
+	const unsigned seen = rc == 0 ? tray_count(tray_of(&t, v->who->station), TRAY_SEEN) : 0;
 	trays_close(&t);
 	if (seen > 1)
 		tray_button(v, "gather", "",

@@ -663,8 +663,8 @@ int devices_put_on_tray(struct visit *v, char *const *device, unsigned count, st
 	struct trays all;
 	if (count && count <= LOOKUP_LIST_MAX)
 		query_run(&k, &q, &ignored);
-	int rc = trays_open_own(&all, v->web->c->home, visit_who(v), true, f);
-	struct tray *mine = rc == 0 ? tray_for(&all, visit_who(v)) : NULL;
+	int rc = trays_open_own(&all, v->web->c->home, v->who->station, true, f);
+	struct tray *mine = rc == 0 ? tray_for(&all, visit_tray_owner(v)) : NULL;
 	const enum tray_place place = mine && tray_sleeps(mine, now_ms) ? TRAY_LATE : TRAY_ON;
 	if (mine && tray_load(mine) + count > LOOKUP_LIST_MAX)
 		rc = fault_set(f, FAULT_LIMIT,

@@ -103,9 +103,9 @@ static int write_seen(struct visit *v, struct seen *seen, bool is_foreign, struc
 			  "number."));
 	int rc = seen->count ? action_select(&a, &by, code, seen->count, f) : 0;
 	if (rc == 0 && seen->count)
-		rc = trays_open_own(&trays, v->web->c->home, visit_who(v), false, f);
+		rc = trays_open_own(&trays, v->web->c->home, v->who->station, false, f);
 	if (rc == 0 && seen->count)
-		write_newest(v, a.device, tray_of(&trays, visit_who(v)));
+		write_newest(v, a.device, tray_of(&trays, v->who->station));
 	ui_note(v, UI_PLAIN, "", _("A scan records nothing."));
 	if (rc == 0 && seen->count > 1)
 		write_earlier(v, &a);
@@ -154,8 +154,8 @@ static void write_viewfinder(struct visit *v)
 static int drop_from_tray(const struct visit *v, const char *code, struct fault *f)
 {
 	struct trays t;
-	int rc = trays_open_own(&t, v->web->c->home, visit_who(v), true, f);
-	struct tray *mine = rc == 0 ? tray_of(&t, visit_who(v)) : NULL;
+	int rc = trays_open_own(&t, v->web->c->home, v->who->station, true, f);
+	struct tray *mine = rc == 0 ? tray_of(&t, v->who->station) : NULL;
 	if (mine) {
 		tray_drop(mine, code);
 		rc = trays_save(&t, f);

@@ -369,7 +369,7 @@ static void write_workshop(struct visit *v, const Trac__StatusReply *s)
 	ui_fact(v, _("Version"), TRAC_VERSION);
 	html(v, "</dl>\n<ul class=\"rows\">\n");
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("person-circle")), "/who", _("Name and language"),
-		     foreign(visit_who(v)));
+		     foreign(ui_worker(visit_who(v))));
 	ui_row_end(v);
 	ui_row_begin(v, ui_tile(UI_PLAIN, ICON("plug")), "/tokens", _("Benches and programs"),
 		     _("API tokens"));

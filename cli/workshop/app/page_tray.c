@@ -130,11 +130,11 @@ static enum advice_severity judge(struct load *l, unsigned device, struct buffer
 		return ADVICE_WARNING;
 	}
 	const struct tray *other = how == ADVICE_NONE
-		? tray_with(&l->all, item->code, l->mine->who) : NULL;
-	if (!other || !*other->who)
+		? tray_with(&l->all, item->code, l->mine->owner.station) : NULL;
+	if (!other)
 		return how;
 	write_format(why, _("%s has also scanned this device onto their tray"),
-		     ui_worker(other->who));
+		     ui_worker(other->owner.name));
 	return ADVICE_NOTICE;
 }
 
@@ -213,7 +213,7 @@ static int choose(struct visit *v, const char *act, struct fault *f)
 {
 	struct trays t;
 	int rc = trays_open(&t, v->web->c->home, true, f);
-	struct tray *mine = rc == 0 ? tray_for(&t, visit_who(v)) : NULL;
+	struct tray *mine = rc == 0 ? tray_for(&t, visit_tray_owner(v)) : NULL;
 	if (mine && strcmp(mine->act, act) != 0) {
 		/* The count of a shelf continues. Otherwise, "success" of a repair is not that of a
 		 * wipe. */
@@ -241,7 +241,7 @@ static int load_open(struct load *l, struct visit *v, struct fault *f)
 	     && choose(v, act, f) < 0)
 	    || trays_open(&l->all, v->web->c->home, false, f) < 0)
 		return -1;
-	l->mine = tray_of(&l->all, visit_who(v));
+	l->mine = tray_of(&l->all, v->who->station);
 	const unsigned most = l->mine ? l->mine->count : 0;
 	l->kind = l->mine && *l->mine->act ? action_named(l->mine->act) : NULL;
 	l->counted.shelf = find_shelf(l);
@@ -544,7 +544,8 @@ void trays_write(struct visit *v, const struct trays *all)
 {
 	for (const struct tray *t = all->at; t < all->at + all->count; t++) {
 		const unsigned load = tray_load(t);
-		const bool is_mine = !strcmp(t->who, visit_who(v)), is_left = !*t->who;
+		const bool is_left = !t->owner.station;
+		const bool is_mine = t->owner.station == v->who->station;
 		unsigned i = 0;
 		if (!load || fields_value(&t->answers, TRAY_FINISHED)
 		    || (!is_left && !is_mine && !tray_sleeps(t, clock_now_ms())))
@@ -557,8 +558,8 @@ void trays_write(struct visit *v, const struct trays *all)
 			   : is_mine ? _("Your tray is waiting")
 			   : is_left ? _("A tray of scanned devices was put aside")
 			   : _("A tray is waiting:"));
-		if (!is_left && !is_mine)
-			html(v, "%s, ", foreign(ui_worker(t->who)));
+		if (*t->owner.name && !is_mine)
+			html(v, "%s, ", foreign(ui_worker(t->owner.name)));
 		html(v, dngettext("trac", "%u device", "%u devices", load), load);
 		todo_buttons(v);
 		if (!is_mine)

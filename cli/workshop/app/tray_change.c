@@ -30,14 +30,13 @@ void tray_press(struct visit *v, const char *device, const struct fields *answer
 	struct fault ignored; /* then the page alone has it */
 	struct tray *new = trays_open(&t, v->web->c->home, true, &ignored) == 0
 					   && !find_pressed(&t, act)
-				   ? tray_for(&t, TRAY_PRESSED)
+				   ? tray_for(&t, (struct tray_owner){})
 				   : NULL;
 	if (new && fields_copy(&new->answers, answers, &(struct fault){ 0 }) == 0
 	    && fields_add(&new->answers, TRAY_PRESSED, act, &ignored) == 0
 	    && tray_note_sent(new, visit_arg(v, "act"), act, &ignored) == 0
 	    && tray_put(new, device, TRAY_ON, clock_now_ms(), &ignored) == 0) {
 		snprintf(new->act, sizeof new->act, "%s", visit_arg(v, "act"));
-		tray_set_aside(new);
 		trays_save(&t, &ignored);
 	}
 	trays_close(&t);
@@ -46,8 +45,8 @@ void tray_press(struct visit *v, const char *device, const struct fields *answer
 int tray_sending(struct visit *v, struct fault *f)
 {
 	struct trays t;
-	int rc = trays_open_own(&t, v->web->c->home, visit_who(v), true, f);
-	struct tray *mine = rc == 0 ? tray_of(&t, visit_who(v)) : NULL;
+	int rc = trays_open_own(&t, v->web->c->home, v->who->station, true, f);
+	struct tray *mine = rc == 0 ? tray_of(&t, v->who->station) : NULL;
 	if (mine)
 		rc = tray_note_sent(mine, visit_arg(v, "act"), visit_arg(v, "id"), f);
 	if (mine && rc == 0)
@@ -90,7 +89,7 @@ int tray_recorded(struct visit *v, const struct selection *a, bool was_tray)
 	struct trays t;
 	struct fault ignored;
 	const bool is_open = trays_open(&t, v->web->c->home, true, &ignored) == 0;
-	struct tray *mine = is_open ? tray_of(&t, visit_who(v)) : NULL;
+	struct tray *mine = is_open ? tray_of(&t, v->who->station) : NULL;
 	struct tray *pressed = is_open ? find_pressed(&t, visit_arg(v, "id")) : NULL;
 	const struct action *k = action_named(visit_arg(v, "act"));
 	const bool has_left = action_takes_away(k) || k->id == ACTION_NOT_COMING;
@@ -160,7 +159,7 @@ static int fill(struct visit *v, struct tray *mine, const char *what, int64_t no
 }
 
 /* Starts a tray for the next shelf. A tray with unrecorded scans is set aside. */
-static void start_shelf(struct trays *t, struct tray *mine, const char *who, bool is_finished)
+static void start_shelf(struct trays *t, struct tray *mine, struct tray_owner who, bool is_finished)
 {
 	if (is_finished)
 		tray_empty(mine);
@@ -170,11 +169,11 @@ static void start_shelf(struct trays *t, struct tray *mine, const char *who, boo
 }
 
 /* Sets the tray aside, and starts another with the devices that were scanned while it slept. */
-static int part(struct trays *t, struct tray *mine, const char *who, int64_t now_ms,
+static int part(struct trays *t, struct tray *mine, struct tray_owner who, int64_t now_ms,
 		struct fault *f)
 {
 	const size_t old = (size_t)(mine - t->at);
-	mine->who[0] = '\0';
+	mine->owner.station = 0;
 	struct tray *new = tray_for(t, who);
 	int rc = 0;
 	for (unsigned i = 0; rc == 0 && i < t->at[old].count; i++) {
@@ -187,7 +186,7 @@ static int part(struct trays *t, struct tray *mine, const char *who, int64_t now
 }
 
 /* Puts the devices that were only looked at on the tray. */
-static int gather(struct trays *t, struct tray *mine, const char *who, bool replace,
+static int gather(struct trays *t, struct tray *mine, struct tray_owner who, bool replace,
 		  struct fault *f)
 {
 	const int64_t now_ms = clock_now_ms();
@@ -201,34 +200,35 @@ static int gather(struct trays *t, struct tray *mine, const char *who, bool repl
 }
 
 /* Takes over the tray with that device, if it was set aside or sleeps. */
-static void take_over(struct trays *t, struct tray *mine, const char *who, const char *code)
+static void take_over(struct trays *t, struct tray *mine, struct tray_owner who, const char *code)
 {
 	const int64_t now_ms = clock_now_ms();
 	for (struct tray *at = t->at; at < t->at + t->count; at++) {
 		if (at == mine || !tray_find(at, code, false)
-		    || (*at->who && !tray_sleeps(at, now_ms)))
+		    || (at->owner.station && !tray_sleeps(at, now_ms)))
 			continue;
 		tray_set_aside(mine);
-		snprintf(at->who, sizeof at->who, "%s", who);
+		at->owner = who;
 		tray_move(at, TRAY_ON, TRAY_ON, now_ms);
 		return;
 	}
 }
 
-/* Makes a filled tray that of a worker, who has none. */
-static void install(struct trays *t, struct tray *filled, const char *who)
+/* Makes a filled tray that of a workstation, which has none. */
+static void install(struct trays *t, struct tray *filled, struct tray_owner who)
 {
 	struct tray *mine = tray_for(t, who);
 	*mine = *filled;
 	*filled = (struct tray){ .count = 0 };
-	snprintf(mine->who, sizeof mine->who, "%s", who);
+	mine->owner = who;
 }
 
 /* filled: what the tray is to have instead; without items: as it is. */
 static int change(struct visit *v, struct trays *t, const char *what, struct tray *filled,
 		  struct fault *f)
 {
-	const char *who = visit_who(v), *code = visit_arg(v, "code");
+	const struct tray_owner who = visit_tray_owner(v);
+	const char *code = visit_arg(v, "code");
 	const int64_t now_ms = clock_now_ms();
 	char misread[TEXT_MAX + 1];
 	struct tray *mine = tray_for(t, who);

@@ -20,12 +20,11 @@ static const char *const place_name[TRAY_PLACES] = { "on", "sure", "late", "due"
 
 /* --- the database --- */
 
-static struct tray *trays_more(struct trays *t, const char *who, const char *act)
+static struct tray *trays_more(struct trays *t, const char *act)
 {
 	ARRAY_MORE(t->at, t->count, t->room);
 	struct tray *one = &t->at[t->count++];
 	*one = (struct tray){ .count = 0 };
-	snprintf(one->who, sizeof one->who, "%s", who);
 	snprintf(one->act, sizeof one->act, "%s", act);
 	return one;
 }
@@ -47,10 +46,12 @@ static int tray_add(struct tray *t, const char *code, enum tray_place place, int
 static int take_tray(void *ctx, const struct tray_row *row, struct fault *f)
 {
 	(void)f;
-	struct tray *one = trays_more(ctx, row->worker, row->action);
+	struct tray *one = trays_more(ctx, row->action);
 	char *copy = strdup(row->answers), *rest = copy, *answer;
 	struct fault ignored;                  /* then the form asks again */
 	one->row = row->id;
+	one->owner.station = row->station;
+	snprintf(one->owner.name, sizeof one->owner.name, "%s", row->worker);
 	while ((answer = strsep(&rest, "\t")) != NULL) {
 		const char *field = strsep(&answer, "=");
 		if (answer)
@@ -75,7 +76,7 @@ static int take_item(void *ctx, const struct tray_item_row *row, struct fault *f
 	return 0;
 }
 
-int trays_open_own(struct trays *t, const char *home, const char *who, bool write, struct fault *f)
+int trays_open_own(struct trays *t, const char *home, int64_t station, bool write, struct fault *f)
 {
 	const struct tray_visitor visitor = { take_tray, take_item, t };
 	struct private_db *db = private_open(home, write ? PRIVATE_WRITE : PRIVATE_READ, f);
@@ -84,7 +85,7 @@ int trays_open_own(struct trays *t, const char *home, const char *who, bool writ
 	if (rc == 0 && write)
 		t->db = db;
 	if (rc == 0)
-		rc = trays_select(db, who, &visitor, f);
+		rc = trays_select(db, station, &visitor, f);
 	if (!t->db)
 		private_close(db);
 	return rc;
@@ -92,7 +93,7 @@ int trays_open_own(struct trays *t, const char *home, const char *who, bool writ
 
 int trays_open(struct trays *t, const char *home, bool write, struct fault *f)
 {
-	return trays_open_own(t, home, NULL, write, f);
+	return trays_open_own(t, home, 0, write, f);
 }
 
 /* A tab would begin another answer. */
@@ -135,7 +136,8 @@ static int save_tray(struct private_db *db, struct tray *t, struct fault *f)
 		write_format(&answers, "%s%s=", i ? "\t" : "", t->answers.at[i].name);
 		write_cell(&answers, t->answers.at[i].value);
 	}
-	struct tray_row row = { t->row, t->who, t->act, text_end(&answers) };
+	struct tray_row row = { t->row, t->owner.station, t->owner.name, t->act,
+				text_end(&answers) };
 	const int rc = buffer_check(&answers, FAULT_WORDS("the text"), f) < 0
 			       ? -1
 			       : trays_store(db, &row, f);
@@ -174,26 +176,30 @@ void trays_close(struct trays *t)
 
 /* --- one tray --- */
 
-struct tray *tray_of(const struct trays *t, const char *who)
+struct tray *tray_of(const struct trays *t, int64_t station)
 {
-	for (unsigned i = 0; i < t->count; i++) {
-		if (!strcmp(t->at[i].who, who))
+	for (unsigned i = 0; station && i < t->count; i++) {
+		if (t->at[i].owner.station == station)
 			return &t->at[i];
 	}
 	return NULL;
 }
 
-struct tray *tray_for(struct trays *t, const char *who)
+struct tray *tray_for(struct trays *t, struct tray_owner owner)
 {
-	struct tray *is = tray_of(t, who);
-	return is ? is : trays_more(t, who, "");
+	struct tray *is = tray_of(t, owner.station);
+	if (!is)
+		is = trays_more(t, "");
+	is->owner = owner;
+	return is;
 }
 
-struct tray *tray_with(const struct trays *t, const char *code, const char *but)
+struct tray *tray_with(const struct trays *t, const char *code, int64_t but)
 {
 	for (unsigned i = 0; i < t->count; i++) {
 		const struct tray_item *is = tray_find(&t->at[i], code, false);
-		if (is && is->place <= TRAY_SURE && *t->at[i].who && strcmp(t->at[i].who, but) != 0)
+		const int64_t station = t->at[i].owner.station;
+		if (is && is->place <= TRAY_SURE && station && station != but)
 			return &t->at[i];
 	}
 	return NULL;
@@ -336,5 +342,5 @@ void tray_set_aside(struct tray *t)
 {
 	if (!tray_load(t))
 		tray_empty(t);
-	t->who[0] = '\0';
+	t->owner.station = 0;
 }

@@ -2,7 +2,7 @@
  * Trays: devices to which the same happened, until a person records it. They are read from the
  * private database (store/private/trays.h), changed in memory, and saved.
  *
- * Nothing here records anything. Each person has one tray; that of nobody was put aside.
+ * Nothing here records anything. Each workstation has one tray, and any other was put aside.
  */
 #ifndef TRAC_CLI_TRAYS_H
 #define TRAC_CLI_TRAYS_H
@@ -42,8 +42,13 @@ struct tray_item {
 	bool has_moved;                /* since it was read */
 };
 
+struct tray_owner {
+	int64_t station;               /* 0: put aside, for anybody */
+	char name[TEXT_MAX + 1];       /* of the person who has last used the tray */
+};
+
 struct tray {
-	char who[TEXT_MAX + 1];        /* "": put aside, for anybody */
+	struct tray_owner owner;
 	char act[40];                  /* what happened to all of them; "": not said yet */
 	struct fields answers;         /* owned; to the questions of the act */
 	unsigned count, room;
@@ -60,23 +65,23 @@ struct trays {
 /* Reads all trays. With write, the database is locked until trays_save() or trays_close(), so tracd
  * must not be asked in between. trays_close() is due also after a failure. */
 int trays_open(struct trays *t, const char *home, bool write, struct fault *f);
-/* The same for the tray of one person; NULL: of all. */
-int trays_open_own(struct trays *t, const char *home, const char *who, bool write, struct fault *f);
+/* The same for the tray of one workstation; 0: of all. */
+int trays_open_own(struct trays *t, const char *home, int64_t station, bool write, struct fault *f);
 int trays_save(struct trays *t, struct fault *f);
 void trays_close(struct trays *t);
 
-/* The tray of somebody; NULL: there is none. */
-struct tray *tray_of(const struct trays *t, const char *who);
-/* The same, or a new one. */
-struct tray *tray_for(struct trays *t, const char *who);
+/* The tray of a workstation; NULL: there is none. */
+struct tray *tray_of(const struct trays *t, int64_t station);
+/* The same, or a new one. It gets the owner's name. Without a station, it is always new. */
+struct tray *tray_for(struct trays *t, struct tray_owner owner);
 /* Whether there is something to do with it: not only devices that were looked at. */
 bool tray_is_begun(const struct tray *t);
 unsigned tray_count(const struct tray *t, enum tray_place place);
 /* Those that lie on it. */
 unsigned tray_load(const struct tray *t);
 bool tray_sleeps(const struct tray *t, int64_t now_ms);
-/* The tray of somebody else on which it lies; NULL: on none. */
-struct tray *tray_with(const struct trays *t, const char *code, const char *but);
+/* The tray of another workstation on which it lies; NULL: on none. */
+struct tray *tray_with(const struct trays *t, const char *code, int64_t but);
 /* That code, among what is expected or all others; NULL: it is not there. */
 const struct tray_item *tray_find(const struct tray *t, const char *code, bool due);
 /* Puts it there as the newest, and takes it from where it was; what is expected stays so. */

@@ -69,8 +69,8 @@ static unsigned count_tray(const struct visit *v)
 	unsigned count = 0;
 	if (!v->may_wait)
 		return 0;
-	if (trays_open_own(&all, v->web->c->home, visit_who(v), false, &ignored) == 0) {
-		const struct tray *mine = tray_of(&all, visit_who(v));
+	if (trays_open_own(&all, v->web->c->home, v->who->station, false, &ignored) == 0) {
+		const struct tray *mine = tray_of(&all, v->who->station);
 		count = mine ? tray_load(mine) : 0;
 	}
 	trays_close(&all);
@@ -188,9 +188,10 @@ void frame_begin(struct visit *v, const char *title)
 	     "<title>%s – %s</title>\n<link rel=\"icon\" href=\"/logo.svg\">\n"
 	     "<link rel=\"stylesheet\" href=\"/style.css\">\n",
 	     v->page.french ? "fr" : "en", foreign(title), foreign(site));
-	html(v, "<script src=\"/early.js\"></script>\n"
-		"<script src=\"/script.js\" defer></script>\n</head>\n");
-	html(v, "<body class=\"%s\">\n<a class=\"skip\" href=\"#main\">%s</a>\n",
+	if (is_known || v->leaves) /* Other browsers may not load the scripts. */
+		html(v, "<script src=\"/early.js\"></script>\n"
+			"<script src=\"/script.js\" defer></script>\n");
+	html(v, "</head>\n<body class=\"%s\">\n<a class=\"skip\" href=\"#main\">%s</a>\n",
 	     is_known ? "app" : "site", _("Skip to the content"));
 	if (is_known) {
 		v->on_tray = count_tray(v);

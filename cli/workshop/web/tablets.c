@@ -1,10 +1,7 @@
-/* Phones and tablets: how they reach trac web, the codes that let them in, and the button
- * that opens and closes this way. */
+/* Phones and tablets: how they reach trac web, and the codes that let them in. */
 #include "cli/workshop/web/tablets.h"
 
 #include <arpa/inet.h>
-#include <ifaddrs.h>
-#include <net/if.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -18,8 +15,8 @@
 
 #include "cli/core/output/clock.h"
 #include "cli/workshop/api/tls.h"
-#include "cli/workshop/documents/qr.h"
 #include "cli/workshop/web/ui.h"
+#include "daemon/common/random.h"
 #include "store/files/folder.h"
 #include "store/home/address.h"
 
@@ -219,6 +216,13 @@ bool tablets_is_host(const struct web *w, const char *host)
 	return w->room && !strcasecmp(host, w->room->host);
 }
 
+struct tablets_codes tablets_read_codes(const struct web *w)
+{
+	const struct tablets *room = w->room;
+	return (struct tablets_codes){ room->host, room->code, room->shown.secret,
+				       room->door.cert };
+}
+
 /* --- letting in --- */
 
 /* Where the browser is. A proxy appends the address that it sees to a list that it may have got. */
@@ -412,118 +416,4 @@ void tablets_called(struct web *w, struct evhttp_request *r)
 	evhttp_send_reply(r, rc < 0 ? HTTP_BADREQUEST : HTTP_OK, NULL, body);
 	evhttp_clear_headers(&all);
 	evbuffer_free(body);
-}
-
-/* --- on the page of the node --- */
-
-/* A button for each network in which this machine is. */
-static void offer(struct visit *v)
-{
-	struct ifaddrs *all = NULL;
-	char address[INET_ADDRSTRLEN] = "";
-	html(v, "<p>%s</p>\n", _("Only this computer can open these pages."));
-	if (!v->who->is_here)
-		return;
-	getifaddrs(&all);
-	form_begin(v, "/room", " class=\"actions\"");
-	for (const struct ifaddrs *at = all; at; at = at->ifa_next) {
-		const struct sockaddr_in *in = (const void *)at->ifa_addr;
-		if (!(at->ifa_flags & IFF_UP) || at->ifa_flags & IFF_LOOPBACK || !in
-		    || in->sin_family != AF_INET)
-			continue;
-		inet_ntop(AF_INET, &in->sin_addr, address, sizeof address);
-		html(v, "<button name=\"listen\" value=\"%s\"" ICON("phone") ">%s (%s)</button>\n",
-			address, _("Allow phones"), address);
-	}
-	if (!*address)
-		html(v, "<p>%s</p>\n", _("To allow phones, first connect this computer to the "
-					 "workshop's network."));
-	html(v, "</form>\n");
-	freeifaddrs(all);
-}
-
-void tablets_write_code(struct visit *v, const char *address)
-{
-	struct fault ignored;
-	struct qr code;
-	int run;
-	if (qr_make(&code, address, &ignored) < 0)
-		return;
-	const unsigned side = code.size + 2 * QR_MARGIN;
-	html(v, "<svg aria-hidden=\"true\" viewBox=\"-%d -%d %u %u\">"
-		"<path fill=\"#fff\" d=\"M-9-9h99v99h-99z\"/>"
-		"<path shape-rendering=\"crispEdges\" d=\"", QR_MARGIN, QR_MARGIN, side, side);
-	for (int y = 0; y < (int)code.size; y++) {
-		for (int x = 0; (run = qr_run(&code, &x, y)); x += run)
-			html(v, "M%d %dh%dv1h-%dz", x, y, run, run);
-	}
-	html(v, "\"/></svg>\n");
-	qr_clear(&code);
-}
-
-static void write_qr(struct visit *v, const struct tablets *room)
-{
-	char address[sizeof room->host + WEB_SECRET + 32];
-	snprintf(address, sizeof address, "https://%s/camera?join=%s", room->host,
-		 room->shown.secret);
-	tablets_write_code(v, address);
-}
-
-/* join.js replaces this element when the codes have changed. */
-static void write_codes(struct visit *v, const struct tablets *room)
-{
-	html(v, "<div class=\"join\" data-join=\"%s\">\n", room->shown.secret);
-	write_qr(v, room);
-	html(v, "<ol>\n<li>%s</li>\n<li>%s <small>%s</small></li>\n",
-		_("Connect the phone to the workshop's Wi-Fi."),
-			_("Scan this QR code with the phone's camera."),
-		_("The code works once, within 10 minutes."));
-	if (room->door.cert)
-		html(v, "<li>%s <small>%s</small></li>\n", _("Accept the browser's warning."),
-			_("The browser warns you because this computer uses a self-signed TLS "
-			  "certificate."));
-	html(v, "</ol>\n<p>%s <strong>https://%s</strong> <br>%s <strong class=\"big\">%.3s %.3s</strong>"
-		"</p>\n</div>\n", _("Without a camera, open"), foreign(room->host),
-		_("and type this code:"), room->code, room->code + 3);
-}
-
-void tablets_say(struct visit *v)
-{
-	const struct tablets *room = v->web->room;
-	char print[TLS_FINGERPRINT_SIZE];
-	html(v, "<section id=\"room\" class=\"card\">\n<header><h2>%s</h2></header>\n",
-		_("Phones and tablets"));
-	if (room)
-		write_codes(v, room);
-	else
-		offer(v);
-	if (room && room->door.cert)
-		html(v, "<details><summary>%s</summary>\n<pre class=\"paste\">%s</pre></details>\n",
-			_("Fingerprint of the certificate"), tls_fingerprint(room->door.cert, print));
-	else if (room)
-		html(v, "<p>%s</p>\n", _("The proxy encrypts the connection."));
-	if (room && v->who->is_here) {
-		form_begin(v, "/room", "");
-		html(v, "<button>%s</button>\n</form>\n", _("Stop allowing phones"));
-	}
-	ui_card_end(v);
-}
-
-int tablets_page(struct visit *v, struct fault *f)
-{
-	const char *listen = visit_arg(v, "listen");
-	if (!strcmp(v->rest, "codes")) {
-		if (v->web->room)
-			write_codes(v, v->web->room);
-		return 0;
-	}
-	if (v->is_post && !v->who->is_here)
-		return fault_set(f, FAULT_REFUSED, "access to this application from phones and "
-						   "tablets can be turned on or off only on the "
-						   "workshop's computer");
-	if (v->is_post && !*listen)
-		tablets_close(v->web);
-	else if (v->is_post && tablets_open(v->web, listen, NULL, f) < 0)
-		return -1;
-	return visit_go(v, "/node#room");
 }

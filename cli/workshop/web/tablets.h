@@ -19,9 +19,16 @@ bool tablets_has_proxy(const struct web *w);
 bool tablets_is_host(const struct web *w, const char *host);
 /* Answers a browser of the room that is not let in: asks for the code, or takes it. */
 void tablets_answer(struct web *w, struct evhttp_request *r);
+/* What a phone needs to join. Only for an open room, and valid until the next request. */
+struct tablets_codes {
+	const char *host, *digits, *secret;
+	const struct tls *cert; /* NULL behind a proxy */
+};
+struct tablets_codes tablets_read_codes(const struct web *w);
 /* Writes the card of the settings page that shows how a phone joins. */
 void tablets_say(struct visit *v);
-/* /room: opens and closes it by a button. /room/codes: the codes that are valid now. */
+/* /room: opens and closes it, or removes a workstation. /room/codes: the codes that are valid now.
+ * Only the workshop's computer may use them. */
 int tablets_page(struct visit *v, struct fault *f);
 /* Asks the server that runs already, by a ticket, to open it. */
 int tablets_call(const struct web *w, const char *listen, const char *proxy, struct fault *f);

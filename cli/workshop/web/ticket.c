@@ -18,6 +18,7 @@
 
 #include "cli/core/output/clock.h"
 #include "cli/core/output/files.h"
+#include "daemon/common/random.h"
 
 /* An address is for now: somebody may find an old one in a terminal. */
 #define TICKET_S 600

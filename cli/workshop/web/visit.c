@@ -221,6 +221,7 @@ struct waiting {
 	struct evhttp_request *request;    /* owned by evhttp */
 	struct worker *worker;
 	const struct web_page *page;
+	char cookie[WEB_SECRET + 1];       /* with which the browser has asked */
 	struct event *gone;                /* its browser closes the connection */
 };
 
@@ -279,6 +280,11 @@ static void on_written(void *ctx, struct span out, const struct fault *f)
 	struct waiting *wait = ctx;
 	struct visit *v = &wait->visit, left;
 	evhttp_connection_set_closecb(evhttp_request_get_connection(wait->request), NULL, NULL);
+	if (strcmp(wait->cookie, v->who->cookie) != 0) { /* It was removed in the meantime. */
+		evhttp_send_error(wait->request, 403, NULL);
+		waiting_free(wait);
+		return;
+	}
 	visit_aim(v);
 	if (f->code == FAULT_NONE && out.size >= sizeof left) {
 		memcpy(&left, out.data, sizeof left);      /* its pointers are those of the child */
@@ -306,6 +312,7 @@ int answer_apart(struct evhttp_request *r, struct visit *v, const struct web_pag
 	const evutil_socket_t fd = bufferevent_getfd(evhttp_connection_get_bufferevent(c));
 	const struct worker_watch watch = { page_work, NULL, on_written, wait };
 	*wait = (struct waiting){ .visit = *v, .request = r, .page = page };
+	memcpy(wait->cookie, v->who->cookie, sizeof wait->cookie);
 	visit_aim(&wait->visit);
 	wait->visit.may_wait = true;
 	query_prepare_fork(v->web->c->home);

@@ -109,15 +109,20 @@ static void wait_for_end(struct web *w)
 /* At the port of the server before, so that pages which are open go on; else at any. */
 static int open_here(struct web *w, struct fault *f)
 {
-	if (!w->port && w->port_before) {
+	const bool is_any = !w->port;
+	if (is_any)
 		w->port = w->port_before;
-		browsers_recall(w);
-		if (door_open(&w->here, w, "127.0.0.1", &w->port, f) == 0)
-			return 0;
+	browsers_recall(w);
+	/* A browser sends its cookie only to the port that has admitted it. */
+	if (w->port && w->port == w->port_before) {
+		const int rc = door_open(&w->here, w, "127.0.0.1", &w->port, f);
+		if (rc == 0 || !is_any)
+			return rc;
 		door_close(&w->here);
-		memset(w->browser, 0, sizeof w->browser);
 		w->port = 0;
 	}
+	memset(w->browser, 0, sizeof w->browser);
+	browsers_keep(w);
 	return door_open(&w->here, w, "127.0.0.1", &w->port, f);
 }
 

@@ -9,6 +9,7 @@
  *	ticket.c   one-time addresses, and the server that already runs
  *	door.c     evhttp: lets browsers in (browsers.c), but not those of other users
  *	tablets.c  tablets of the same room, over TLS or a proxy, let in by a code
+ *	tablets_page.c  their card in the settings
  *	visit.c    what is asked, and its answer, which another process may write
  *	task.c     these processes, and verbs that run on their own: an import, a certificate
  *	navigation.c  the frame around every page: menu, scan field, state of sending
@@ -32,11 +33,14 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/terminal/verb.h"
+#include "cli/workshop/trays/trays.h"
 #include "daemon/common/guests.h"
 #include "daemon/pages/html.h"
 
 /* Browsers that are let in at a time; the one that was away for longest makes room. */
 #define BROWSERS_MAX 16
+/* An admission ends if it is not used for this time. */
+#define ADMISSION_DAYS 90
 /* Who has not asked for anything for so long has gone. Pages that are open ask for /here every
  * minute; browsers do less for pages in the background. */
 #define ALONE_MS (15 * 60000)
@@ -75,6 +79,8 @@ struct refusal {
 struct browser {
 	char cookie[WEB_SECRET + 1];   /* "": the place is free */
 	char form[WEB_SECRET + 1];     /* forms repeat it: no other site can know it */
+	int64_t station;               /* random and positive; it outlives the admission */
+	int64_t used_ms;               /* real time of the last request */
 	char name[WHO_MAX + 1];        /* who works there, as they said; "": visit_who() */
 	bool french;
 	bool is_here;                  /* at this machine: may name its files */
@@ -167,6 +173,9 @@ const struct web_page *web_page_at(unsigned i);
 /* Who works at this browser, as acts have it. Who gives no name is called after the browser: two of
  * them must not be one. */
 const char *visit_who(const struct visit *v);
+/* The same for any browser. The result is valid until the next call. */
+const char *browser_worker(const struct web *w, const struct browser *p);
+struct tray_owner visit_tray_owner(const struct visit *v);
 /* Sets that name; "": the person works without one, and is not asked again. */
 void browser_rename(struct visit *v, const char *name);
 /* A card that asks for it (navigation.c). */
@@ -301,6 +310,10 @@ bool browser_is_french(const struct web *w, struct evhttp_request *r);
 /* Knows those again who were let in before this server was killed, so that their pages go on. */
 void browsers_recall(struct web *w);
 void browsers_keep(const struct web *w);
+/* Ends an admission for good. Forms that the browser still has are refused. */
+void browser_remove(struct web *w, struct browser *p);
+/* Returns true for a phone or another computer whose admission has not ended. */
+bool browser_is_admitted_remote(const struct browser *p);
 /* Lets the person go. The others work on. */
 void browser_leave(struct web *w, struct browser *p);
 /* Whether that place is of somebody whose pages are open, by all that is known. */

@@ -12,7 +12,7 @@ def write(programs, home, kind, numbers):
     work = os.path.join(os.path.dirname(home), kind.__name__)
     shop = Workshop(programs, home, work=work)
     try:
-        shop.start_web(kind.__name__)  # Writers with one name would share a tray.
+        shop.start_web(kind.__name__)
         operations = [kind(shop, number) for number in numbers]
         for operation in operations:
             operation.complete()

@@ -1,13 +1,12 @@
 #!/usr/bin/env bash
 # trac web in Chromium: each script of tests/web is a task that a person does from beginning to end,
 # at a workshop of its own.
-# KEEP=DIR keeps pictures of the pages there, to be looked at.
+# PICTURES=DIR keeps pictures of the pages there, to be looked at.
 # usage: chromium.sh [NAME...]    those scripts, or all
 #        chromium.sh --list       prints their names
 # area: web
 # cost: heavy split
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
+. "$(dirname "$0")/../begin.bash"
 names() { basename -s .mjs tests/web/*.mjs | grep -vxE 'lib|browser'; }
 if [ "${1:-}" = --list ]; then
 	names
@@ -19,11 +18,7 @@ elif [ $# -ne 1 ]; then
 	for task in "${tasks[@]}"; do tests/net/web/chromium.sh "$task" || status=1; done
 	exit "$status"
 fi
-export PICTURES=${PICTURES:-${KEEP:-}}   # lib.sh may restart this script
 task=$1
-KEEP=
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
 confirming not_arrived unknown_recipient
 can_browse || exit 0
 
@@ -72,7 +67,6 @@ late_clock && export LATE
 make_authority
 make_node workshop alpha --title 'Atelier Garonne' --commune 31555
 if [ "$task" = receipt ]; then
-	# shellcheck source=tests/net/device/network.bash
 	. tests/net/device/network.bash
 	say 'contact = "atelier@example.org"' >>"$WORK/alpha/tracd.conf"
 	start_public_hub hub
@@ -98,7 +92,7 @@ next_port && ROOMS=127.0.0.1:$PORT   # two places at which a script may let tabl
 next_port && ROOMS+=" 127.0.0.1:$PORT"
 export ROOMS ADDRESS BROWSER NPM HOME_DIR PID TRAC=$BIN/trac
 status=0
-TMPDIR=$WORK KEEP=$PICTURES node "tests/web/$task.mjs" >"$WORK/said" 2>&1 || status=$?
+TMPDIR=$WORK node "tests/web/$task.mjs" >"$WORK/said" 2>&1 || status=$?
 # A script that kills tracd starts another one.
 [ ! -s "$HOME_DIR/pid" ] || PIDS+=("$(cat "$HOME_DIR/pid")")
 [ "$status" -eq 0 ] || fail "$task: $(cat "$WORK/said")"

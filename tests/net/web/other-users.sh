@@ -5,10 +5,7 @@
 # both kept.
 # area: web
 # cost: light sanitized
-set -euo pipefail
-cd "$(dirname "$0")/../../.."
-# shellcheck source=tests/net/lib.sh
-. tests/net/lib.sh
+. "$(dirname "$0")/../begin.bash"
 
 OTHER=65534   # the number of the user nobody
 as_other=(setpriv --reuid "$OTHER" --regid "$OTHER" --clear-groups)
@@ -66,7 +63,7 @@ gets 403 "another user of this computer" other curl "$ADDRESS"
 gets 403 "another user of this computer" other curl "$SITE/"
 enter
 gets 200 "Settings" "${mine[@]}" "$SITE/node"
-cookie=$(awk '/trac/ { print $6 "=" $7 }' "$WORK/jar")
+cookie=$(awk '$6 ~ /^trac[0-9]/ { print $6 "=" $7 }' "$WORK/jar")
 gets 403 "another user of this computer" other curl -H "Cookie: $cookie" "$SITE/node"
 gets 403 "another user of this computer" other curl -H "Cookie: $cookie" -d code=PF0S1 "$SITE/look"
 gets 403 "" curl "$ADDRESS"

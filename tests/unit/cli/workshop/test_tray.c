@@ -13,6 +13,8 @@
 #define NOW_MS INT64_C(1766399999000)
 
 static const char *home;
+/* Two workstations have the same first name. */
+static const struct tray_owner lea = { 1, "Léa" }, other_lea = { 2, "Léa" }, zoe = { 3, "Zoé" };
 
 static void open_all(struct trays *t, bool write)
 {
@@ -35,7 +37,7 @@ static void test_kept(void **state)
 	struct fault f;
 	(void)state;
 	open_all(&t, true);
-	struct tray *mine = tray_for(&t, "Léa");
+	struct tray *mine = tray_for(&t, lea);
 	strcpy(mine->act, "given");
 	fields_add(&mine->answers, "person", "École\tJean\nJaurès = ici", &f);
 	tray_put(mine, "5CG8123ABC", TRAY_ON, NOW_MS, &f);
@@ -45,15 +47,15 @@ static void test_kept(void **state)
 	save_all(&t);
 
 	open_all(&t, false);
-	mine = tray_of(&t, "Léa");
+	mine = tray_of(&t, lea.station);
 	assert_non_null(mine);
 	assert_string_equal(mine->act, "given");
 	assert_string_equal(fields_value(&mine->answers, "person"), "École Jean Jaurès = ici");
 	assert_int_equal(tray_load(mine), 2);
 	assert_int_equal(tray_count(mine, TRAY_DUE), 1);
 	assert_string_equal(tray_find(mine, "A B=C", false)->code, "a b=c");
-	assert_null(tray_of(&t, "Karim"));
-	assert_ptr_equal(tray_with(&t, "a b=c", "Karim"), mine);
+	assert_null(tray_of(&t, other_lea.station));
+	assert_ptr_equal(tray_with(&t, "a b=c", other_lea.station), mine);
 	assert_false(tray_sleeps(mine, NOW_MS + TRAY_SLEEPS_MS));
 	assert_true(tray_sleeps(mine, NOW_MS + TRAY_SLEEPS_MS + 3));
 	trays_close(&t);
@@ -65,19 +67,19 @@ static void test_aside(void **state)
 	struct fault f;
 	(void)state;
 	open_all(&t, true);
-	tray_put(tray_for(&t, "Zoé"), "AAAA1", TRAY_ON, NOW_MS, &f);
-	tray_set_aside(tray_of(&t, "Zoé"));
-	tray_put(tray_for(&t, "Zoé"), "AAAA2", TRAY_ON, NOW_MS, &f);
+	tray_put(tray_for(&t, zoe), "AAAA1", TRAY_ON, NOW_MS, &f);
+	tray_set_aside(tray_of(&t, zoe.station));
+	tray_put(tray_for(&t, zoe), "AAAA2", TRAY_ON, NOW_MS, &f);
 	save_all(&t);
 	open_all(&t, true);
-	assert_int_equal(tray_load(tray_of(&t, "Zoé")), 1);
-	assert_null(tray_with(&t, "AAAA1", "Zoé"));        /* it is on one of nobody */
-	tray_next(tray_of(&t, "Zoé"));
-	assert_int_equal(tray_load(tray_of(&t, "Zoé")), 1);
-	tray_empty(tray_of(&t, "Zoé"));
+	assert_int_equal(tray_load(tray_of(&t, zoe.station)), 1);
+	assert_null(tray_with(&t, "AAAA1", zoe.station));        /* it is on one of nobody */
+	tray_next(tray_of(&t, zoe.station));
+	assert_int_equal(tray_load(tray_of(&t, zoe.station)), 1);
+	tray_empty(tray_of(&t, zoe.station));
 	save_all(&t);
 	open_all(&t, false);
-	assert_null(tray_of(&t, "Zoé"));       /* nothing is kept of an empty one */
+	assert_null(tray_of(&t, zoe.station));       /* nothing is kept of an empty one */
 	trays_close(&t);
 }
 
