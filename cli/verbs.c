@@ -164,6 +164,11 @@ static int execute(struct context *c, const struct verb *v, const struct argumen
 	/* trac verify opens no database, and must work on a donor's machine. */
 	if (v != &verb_verify && store_check_library(f) < 0)
 		return -1;
+	if (redirect && *redirect && !redirect[strspn(redirect, "0123456789")])
+		return fault_set(f, FAULT_USAGE,
+				 "-o takes the name of a file, not a number. For a file with that "
+				 "name, write ./%s",
+				 redirect);
 	select_output(c, v, a, redirect, &capture);
 	client_await_derived(v->serves ? CLIENT_DERIVE_SERVING_MS : CLIENT_DERIVE_COMMAND_MS,
 			     !v->serves && !c->quiet && !c->json);

@@ -48,7 +48,7 @@ const struct verb verb_workshops = {
 		     "Example:\n"
 		     "  trac workshops Occitanie --from 2026-01"),
 	.json = "{\"workshops\": [{\"name\", \"title\", \"department\", \"region\",\n"
-		" \"commune\", \"version\": \"1.6.0\", \"1.5.0 or older\" or null, \"last_contact\": time or null,\n"
+		" \"commune\", \"version\": string or null, \"last_contact\": time or null,\n"
 		" \"collected\": N, \"refurbished\": N, \"given\": N, \"recorded\": time or null,\n"
 		" \"missing\": string, \"ready\": N, \"stock\": {TYPE: N}, \"left_with_data\": N,\n"
 		" \"overdue\": N hand-overs of past months that no total covers}]}",

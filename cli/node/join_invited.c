@@ -314,7 +314,7 @@ static int finish(struct context *c, const struct join *j, struct fault *f)
 	if (!c->json && !c->quiet)
 		fprintf(c->out, _("The authority's key is:\n  %s\n"), authority);
 	const bool was_running = client_reload(c->home, &ignored) == 0;
-	const int started = service_set_up(c, START_ALWAYS, f);
+	const int started = service_set_up(c, true, f);
 	if (started < 0)
 		return -1;
 	if (c->json) {

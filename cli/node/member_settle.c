@@ -34,24 +34,15 @@ static int choose(struct held *h, const struct member *m, bool other, struct che
 				    m->name);
 }
 
-/* A revoked member cannot be moved, so the authority's own addresses carry the version. The second
- * statement restores those addresses at released nodes. */
+/* A revoked member cannot be moved, so a Move of the authority carries the version. */
 static int state(const struct held *h, const struct member *m, const struct checkpoint *version,
 		 struct fault *f)
 {
 	const struct member *authority = registry_member(h->registry, 0);
-	struct buffer final = { .max = ENTRY_SIZE_MAX }, move = { .max = ENTRY_SIZE_MAX };
-	char *address[MEMBER_ADDRESSES_MAX];
-	for (unsigned i = 0; i < authority->address_count; i++)
-		address[i] = (char *)authority->address[i];
+	struct buffer final = { .max = ENTRY_SIZE_MAX };
 	const bool has_failed = final_write(&final, authority, m, version, clock_now_ms(), f) < 0
-				|| move_write(&move, authority->name, authority->address_count,
-					      address, clock_now_ms(), f)
-					   < 0
-				|| statement_state(h->home, &final, f) < 0
-				|| statement_state(h->home, &move, f) < 0;
+				|| statement_state(h->home, &final, f) < 0;
 	buffer_clear(&final);
-	buffer_clear(&move);
 	return has_failed ? -1 : 0;
 }
 

@@ -92,7 +92,7 @@ void service_warn_unused(const struct context *c, const struct arguments *a)
 	}
 }
 
-int service_set_up(const struct context *c, enum service_start start, struct fault *f)
+int service_set_up(const struct context *c, bool starts, struct fault *f)
 {
 	const bool is_attended = !c->json && !c->quiet && person_is_there(c->out);
 	if (add_listen(c->home, f) < 0)
@@ -103,7 +103,7 @@ int service_set_up(const struct context *c, enum service_start start, struct fau
 	if (seteuid(0) < 0 || setegid(0) < 0)
 		return 0;
 	add_caller(c);
-	if (start == START_NEVER || (start == START_IN_TERMINAL && !is_attended))
+	if (!starts)
 		return 0;
 	if (!home_has_unit(c->home))
 		return is_attended ? start_without_systemd(c) : 0;

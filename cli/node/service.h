@@ -4,21 +4,14 @@
 
 #include "cli/terminal/verb.h"
 
-enum service_start {
-	START_NEVER,
-	/* A script that was written for a released version may edit the settings first. */
-	START_IN_TERMINAL,
-	START_ALWAYS,
-};
-
 /*
  * Makes a node that has an address listen on its port. If root calls it for the installed home, it
- * also adds the user who ran sudo to the service's group, starts the service, and prints what was
- * done. Without systemd, it starts the node only for a person at a terminal.
+ * also adds the user who ran sudo to the service's group, starts the service if `starts` is true,
+ * and prints what was done. Without systemd, it starts the node only for a person at a terminal.
  *
  * Returns 1 if the service runs, or -1. After 0, call service_print_start().
  */
-int service_set_up(const struct context *c, enum service_start start, struct fault *f);
+int service_set_up(const struct context *c, bool starts, struct fault *f);
 void service_print_start(const struct context *c);
 /* For a node that already existed, warns of each given option that describes a new one. */
 void service_warn_unused(const struct context *c, const struct arguments *a);

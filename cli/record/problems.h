@@ -26,7 +26,7 @@ struct problems {
 };
 
 /* Finds everything that prevents the event from being recorded. The rules are those of
- * event_check(), which reports one problem at a time: each problem is repaired with an example
+ * event_checked(), which reports one problem at a time: each problem is repaired with an example
  * value, and the event is checked again. Never record an example, and show it only with
  * `has_typed_value`: the others are invented. */
 void problems_find(const struct action_plan *plan, unsigned device, const struct batch *b,

@@ -200,12 +200,9 @@ static const char *title_of(const struct workshop *w)
 	return m->title && *m->title ? m->title : m->name;
 }
 
-/* Version 1.6 is the first that announces itself. An empty version is not known yet. */
 static void write_version(struct rows *r, const Trac__MemberRow *m)
 {
 	const char *version = m->version && *m->version ? m->version : NULL;
-	if (!m->version && m->heard_ms)
-		version = r->as == ROWS_TEXT ? _("1.5.0 or older") : "1.5.0 or older";
 	row_text(r, "version", _("VERSION"), version || r->as != ROWS_TEXT ? version : "-");
 }
 

@@ -409,19 +409,3 @@ int64_t fetch_plan(struct fetcher *f)
 	f->is_plan_outdated = false;
 	return f->replan_ms;
 }
-
-const char *fetch_find_defect(const struct fetcher *f)
-{
-	unsigned in_slots = 0, in_logs = 0;
-	for (const struct connection *c = connection_first(f->ctx); c; c = c->next) {
-		for (unsigned slot = 0; wants_count(c) > 0 && slot < WANTS_MAX; slot++)
-			in_slots += wants_at(c, slot) && wants_at(c, slot)->is_needed;
-	}
-	for (uint32_t row = 0; row < log_table_count(f->ctx->logs); row++) {
-		const struct log_fetch *l = &f->log[row];
-		in_logs += wants_count_needed(f->wants, row);
-		if (l->next > stored(f, row)->target && l->next > stored(f, row)->held)
-			return "entries beyond the target are requested";
-	}
-	return in_slots == in_logs ? NULL : "the wants in flight are counted wrongly";
-}

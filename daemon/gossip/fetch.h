@@ -46,7 +46,5 @@ void fetch_release(struct fetcher *f, struct connection *c);
 void fetch_tick(struct fetcher *f);
 /* Sends wants if the plan is outdated. Returns when a tick is needed. */
 int64_t fetch_plan(struct fetcher *f);
-/* Returns a broken invariant, or NULL. */
-const char *fetch_find_defect(const struct fetcher *f);
 
 #endif

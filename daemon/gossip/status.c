@@ -121,14 +121,6 @@ bool gossip_is_revoked(const struct gossip_node *n)
 	return handshake_is_revoked(n->handshake);
 }
 
-const char *gossip_find_defect(const struct gossip_node *n)
-{
-	const struct registry *r = n->ctx.registry;
-	if (log_table_count(n->ctx.logs) > 2 * (registry_count(r) + registry_closed_count(r) + 2))
-		return "the log table has too many rows";
-	return fetch_find_defect(n->fetcher);
-}
-
 /* --- signing --- */
 
 void gossip_decide_signing(const struct gossip_node *n, struct gossip_decision *out)

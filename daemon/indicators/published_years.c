@@ -2,9 +2,9 @@
  * Keeps the tables from which the public counts of low-income households are derived.
  *
  * The difference between two counts of one year could reveal a household, so only the authority
- * counts, on the 10th of each month. It first hears from every hub that none has newer tables, and
- * that none still counts by itself, as releases up to 1.6.0 did. If it was offline, it also waits
- * for the entries that the hubs hold. Hubs copy the newest tables from any other server.
+ * counts, on the 10th of each month. It first hears from every hub that none has newer tables. If
+ * it was offline, it also waits for the entries that the hubs hold. Hubs copy the newest tables
+ * from any other server.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +12,7 @@
 #include "daemon/common/clock.h"
 #include "daemon/common/log.h"
 #include "daemon/indicators/internal.h"
+#include "proto/calendar/month.h"
 #include "store/private/facts.h"
 
 /* The event loop can read this many cells in a moment, even from the disk. */
@@ -126,7 +127,7 @@ int years_count(const struct counters_source *s, struct households *out, struct 
 	for (unsigned i = 0; rc == 0 && i < e.group_count; i++) {
 		const struct figure_group *g = &e.group[i];
 		char *place;
-		struct household_row r = { (uint16_t)(strtoul(g->name, &place, 10) * 12 + 11),
+		struct household_row r = { (uint16_t)MONTH_NUMBER(strtoul(g->name, &place, 10), 12),
 					   .given = (uint32_t)g->measure[MEASURE_DISTRIBUTED] };
 		if (*place++ != GROUP_SEPARATOR)
 			continue;
@@ -217,7 +218,7 @@ static void take_answer(struct indicators *self, const struct hub_answer *answer
 		int rc = years_read(self, &own, f);
 		if (rc == 0 && published_tables_are_newer(&other, &own))
 			rc = write_tables(self, &other, f);
-		if (rc == 0 && reply->horizon->has_years && has_caught_up(self, reply->horizon))
+		if (rc == 0 && has_caught_up(self, reply->horizon))
 			note_agreement(self, answer->hub);
 	}
 	published_tables_clear(&own);
@@ -245,7 +246,7 @@ static void ask_servers(struct indicators *self)
 	struct year_counting *y = &self->years;
 	Trac__HorizonRequest q = TRAC__HORIZON_REQUEST__INIT;
 	Trac__Request request = TRAC__REQUEST__INIT;
-	q.has_households = q.households = q.has_late = q.late = true;
+	q.has_households = q.households = true;
 	request.body_case = TRAC__REQUEST__BODY_HORIZON;
 	request.horizon = &q;
 	const struct hub_question question = { &request, .hubs = HUBS_ASKED, .turn = y->turn++ };
@@ -271,7 +272,7 @@ static void count_or_ask(struct indicators *self, const struct published_tables 
 		return;
 	fault_set(&alert, FAULT_UNAVAILABLE,
 		  "the public count of low-income households for the past year waits for these "
-		  "hubs: %s. Each must connect to the authority, run tracd 2.0 or later, and have "
+		  "hubs: %s. Each must connect to the authority, and have "
 		  "the same publish_threshold. Revoke a hub that has closed",
 		  names);
 	alert_warn(self->runtime, topic_of(TOPIC_PAST, "households"), &alert);

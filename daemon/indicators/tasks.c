@@ -99,8 +99,7 @@ static int write_reply(struct indicator_task *task, struct ledger *ledger)
 		rc = buffer_check(&backlog, FAULT_WORDS("the answer"), f);
 	if (rc == 0)
 		add_logs(task, ledger, memory, &r);
-	/* Nodes of 1.6.0 refuse a reply with this field, so only trac gets it. */
-	r.has_reports_due_ms = e.due_ms > 0 && !task->snapshot && !q->omits_awaited;
+	r.has_reports_due_ms = e.due_ms > 0 && !task->snapshot;
 	r.reports_due_ms = e.due_ms;
 	r.has_all_unattributed = r.has_any_silent = r.has_rules = r.has_computed_ms = true;
 	r.has_reporting = r.has_known = r.has_is_workshop = r.has_threshold = true;

@@ -168,19 +168,13 @@ static void add_path(struct bundling *b, const struct tree_reader *tree, uint64_
 		e->n_proof = add_hashes(b, proof, previous, &e->proof);
 }
 
-/* Adds the proof that a log contains its final version. There is none if another branch is held.
- * Released versions reject this proof for a revoked member's log, so it gets one only if forked. */
-static void add_end(struct bundling *b, const struct tree_reader *tree, uint32_t log, uint64_t size,
+/* Adds the proof that a log contains its final version. There is none if another branch is held. */
+static void add_end(struct bundling *b, const struct tree_reader *tree, uint64_t size,
 		    Trac__ProvedLog *l)
 {
-	const struct closed_log *c;
-	struct log_id id;
+	const struct closed_log *c = registry_final_of(b->queries->registry, l->origin);
 	struct proof proof;
 	struct hash root;
-	log_id_of(l->origin, &id);
-	const struct member *m = registry_author(b->queries->registry, &id, &c);
-	if (m && !member_may_link(m) && (branch_is(b->txn, log) || fork_level(b->txn, log) > 0))
-		c = registry_final(b->queries->registry, &id);
 	if (!c || c->size == 0 || c->size >= size || tree_root(tree, c->size, &root) < 0
 	    || !hash_equal(&root, &c->root))
 		return;
@@ -224,7 +218,7 @@ static Trac__ProvedLog *add_author(struct bundling *b, const struct position *at
 	if (l && head.size > 0)
 		node_cache_wrap(b->queries, &head, &cached, &tree);
 	if (l)
-		add_end(b, &tree, at->log, head.size, l);
+		add_end(b, &tree, head.size, l);
 	for (unsigned i = 0; l && i < count && !b->failed; i++) {
 		Trac__ProvedEntry *e = new_entry(b, at->log, at[i].index);
 

@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "daemon/record/internal.h"
+#include "proto/calendar/civil.h"
 #include "proto/calendar/commune.h"
 #include "proto/event/id.h"
 #include "proto/event/reflect.h"
@@ -20,7 +21,6 @@
 #include "store/private/people.h"
 #include "store/private/texts.h"
 
-#define DAY_MS INT64_C(86400000)
 #define MINUTE_MS INT64_C(60000)
 /* Versions below this level stored names, makers and attachments in other forms. */
 #define SAME_FORMS_LEVEL 3
@@ -153,6 +153,18 @@ static bool is_same_value(const struct comparison *c, const ProtobufCFieldDescri
 	return memcmp(recorded, sent, field_value_size(field)) == 0;
 }
 
+/* Up to 2.0.0, a disk or a disk's type that nobody stated was recorded as the type "other". */
+static bool is_placeholder(const struct comparison *c, const ProtobufCFieldDescriptor *field,
+			   const void *recorded)
+{
+	static const Trac__Medium unstated = TRAC__MEDIUM__INIT;
+	if (field->descriptor == &trac__medium_type__descriptor)
+		return *(const Trac__MediumType *)recorded == TRAC__MEDIUM_TYPE__MEDIUM_OTHER;
+	return field->descriptor == &trac__medium__descriptor
+	       && field->label != PROTOBUF_C_LABEL_REPEATED
+	       && is_same_value(c, field, recorded, &(const Trac__Medium *){ &unstated });
+}
+
 static bool is_same_field(const struct comparison *c, const ProtobufCFieldDescriptor *field,
 			  const ProtobufCMessage *recorded, const ProtobufCMessage *sent)
 {
@@ -160,6 +172,8 @@ static bool is_same_field(const struct comparison *c, const ProtobufCFieldDescri
 	if (c->has_old_forms
 	    && (is_named(field, "maker") || is_named(field, "brand")
 		|| is_named(field, "attachment")))
+		return true;
+	if (count && !sent_count && is_placeholder(c, field, field_value(recorded, field, 0)))
 		return true;
 	/* A name and a beneficiary's token may have been forgotten since. */
 	if (count != sent_count)

@@ -228,8 +228,7 @@ static int check_version(const Trac__Request *q, struct fault *f)
 	if (q->body_case == TRAC__REQUEST__BODY_STATUS || q->body_case == TRAC__REQUEST__BODY_STOP
 	    || (q->version && !strcmp(q->version, TRAC_VERSION)))
 		return 0;
-	return fault_set(f, FAULT_PROTOCOL, refusal_other_version,
-			 q->version ? q->version : "1.6.0 or older");
+	return fault_set(f, FAULT_PROTOCOL, refusal_other_version, q->version ? q->version : "?");
 }
 
 static void on_message(void *ctx, struct span bytes)

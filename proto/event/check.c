@@ -143,13 +143,15 @@ bool event_missing_field(const struct fault *f, char *out, size_t room)
 		|| fault_is(f, event_missing_because)) && fault_argument(f, 1, out, room);
 }
 
-/* The log lacks the mode of a household's hand-over, so a copy or a hand-back may lack it too. */
+/* The log lacks the mode and the details of a household's hand-over, so a hand-back may lack them
+ * too. A copy may lack the mode. */
 static bool may_be_private(const ProtobufCMessage *m, const struct place *p)
 {
 	const Trac__MadeAvailable *b = (const Trac__MadeAvailable *)m;
-	if (m->descriptor != &trac__made_available__descriptor
-	    || strcmp(p->field->name, "mode") != 0)
+	if (m->descriptor != &trac__made_available__descriptor)
 		return false;
+	if (strcmp(p->field->name, "mode") != 0)
+		return b->to_owner && p->rule->is_detail;
 	return b->to_owner
 	       || (!p->needs_details && b->recipient_type == TRAC__RECIPIENT_TYPE__FINAL_USER);
 }

@@ -1,5 +1,5 @@
 /*
- * The parts of event_check(): the rules for texts, for messages, and for single kinds. Used by
+ * The parts of event_checked(): the rules for texts, for messages, and for single kinds. Used by
  * event.c. Code that writes other texts into a log also uses the rules for texts.
  */
 #ifndef TRAC_EVENT_CHECK_H

@@ -210,11 +210,3 @@ int event_check_complete(struct span bytes, int64_t now_ms, struct fault *f)
 	unpack_free(e);
 	return e ? 0 : -1;
 }
-
-int event_check(struct span bytes, int64_t now_ms, struct fault *f)
-{
-	Trac__Event *e = event_checked(bytes, now_ms, f);
-	const int rc = e ? event_check_mode(e, f) : -1;
-	unpack_free(e);
-	return rc;
-}

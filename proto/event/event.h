@@ -16,13 +16,12 @@
  * - clean texts without e-mail addresses, telephone numbers or other personal data;
  * - a time between EVENT_TIME_MIN_MS and now_ms + EVENT_FUTURE_MAX_MS.
  * FAULT_INPUT: the message names the field, its value and what is accepted.
+ * Returns the event, to be freed with unpack_free(), or NULL.
  */
-int event_check(struct span bytes, int64_t now_ms, struct fault *f);
-/* The same, and returns the event, to be freed with unpack_free(); NULL: refused. */
 Trac__Event *event_checked(struct span bytes, int64_t now_ms, struct fault *f);
 /* Requires the mode of a new hand-over. event_checked() does not, because a copy may lack it. */
 int event_check_mode(const Trac__Event *e, struct fault *f);
-/* Like event_check(), but also requires the details. */
+/* Like event_checked(), but also requires the details. */
 int event_check_complete(struct span bytes, int64_t now_ms, struct fault *f);
 
 /*
@@ -47,7 +46,7 @@ static inline bool mode_is_lent(Trac__Mode mode)
 
 /* Refusals that are asked about: fault_is(). */
 extern const char event_too_old[], event_needs_device[], event_missing_because[];
-/* Returns true if event_check() failed for lack of a field, and writes its path, such as
+/* Returns true if event_checked() failed for lack of a field, and writes its path, such as
  * "received.origin". The path is "device" if an identifier is missing. */
 bool event_missing_field(const struct fault *f, char *out, size_t room);
 

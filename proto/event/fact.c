@@ -31,7 +31,7 @@ static void tell_identified(struct facts *t, const Trac__Identified *b)
 {
 	if (b->no_medium && b->n_medium == 0)
 		tell_medium(t, FACT_EMPTY, NULL);
-	/* events that passed event_check() have no more; foreign ones may */
+	/* events that passed event_checked() have no more; foreign ones may */
 	for (size_t i = 0; i < b->n_medium && i < EVENT_LIST_MAX; i++)
 		tell_medium(t, FACT_SEEN, b->medium[i]);
 	for (size_t i = 0; i < b->n_part && i < EVENT_LIST_MAX; i++)

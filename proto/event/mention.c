@@ -23,7 +23,7 @@ static int visit_one(const struct walk *w, const Trac__Identifier *i, enum menti
 	return w->visit(w->ctx, &own, how);
 }
 
-/* Events that passed event_check() have at most max; foreign ones may have more. */
+/* Events that passed event_checked() have at most max; foreign ones may have more. */
 static int visit_list(const struct walk *w, Trac__Identifier *const *list, size_t count, size_t max,
 		      enum mention how)
 {

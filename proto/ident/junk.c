@@ -187,8 +187,3 @@ bool maker_is_junk(const char *value)
 {
 	return is_listed("maker", value);
 }
-
-bool model_is_junk(const char *value)
-{
-	return value[0] == '\0' || is_listed("model", value);
-}

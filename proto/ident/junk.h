@@ -17,7 +17,5 @@ bool mac_is_junk(const char *value);
 bool label_is_junk(const char *value);
 /* Placeholders such as "System manufacturer". */
 bool maker_is_junk(const char *value);
-/* Placeholders such as "System Product Name". */
-bool model_is_junk(const char *value);
 
 #endif

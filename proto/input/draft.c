@@ -233,7 +233,7 @@ static void complete_origin(struct draft *d)
 	b->origin = TRAC__ORIGIN__EXTERNAL;
 }
 
-/* Refuses what event_check() would refuse, by the name that was typed and not by device.value. */
+/* Refuses what event_checked() would refuse, by the name that was typed and not by device.value. */
 static int check_written(const char *name, const char *value, struct fault *f)
 {
 	const char *why = text_refusal("value", value);
@@ -414,7 +414,7 @@ void draft_id(struct draft *d, const uint8_t id[EVENT_ID_SIZE])
 	struct fault f;
 	uint8_t *copy = draft_alloc(d, EVENT_ID_SIZE, &f);
 	if (!copy)
-		return;           /* event_check() will report the missing id */
+		return;           /* event_checked() will report the missing id */
 	memcpy(copy, id, EVENT_ID_SIZE);
 	d->event.has_id = 1;
 	d->event.id = (ProtobufCBinaryData){ .len = EVENT_ID_SIZE, .data = copy };

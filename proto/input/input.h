@@ -40,7 +40,7 @@ void draft_origin_coarse(struct draft *d);
 void draft_keep_hidden(struct draft *d);
 /* Sets the event time in ms and the zone in minutes. draft_set("date") does the same from text. */
 void draft_time(struct draft *d, int64_t time_ms, int zone_minutes);
-/* Packs the event and appends it to out. It may be invalid: call event_check() on the result. */
+/* Packs the event and appends it to out. It may be invalid: call event_checked() on the result. */
 void draft_write(const struct draft *d, struct buffer *out);
 
 /*

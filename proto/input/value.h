@@ -40,7 +40,7 @@ int value_word(const char *name, const ProtobufCEnumDescriptor *e, const char *t
 	       struct fault *f);
 
 /*
- * Texts of a fixed form, as people type them, become what event_check() accepts: "2a" is 2A,
+ * Texts of a fixed form, as people type them, become what event_checked() accepts: "2a" is 2A,
  * "213 103 956 00011" a SIRET, "12/3/2026" is 2026-03-12. field is the name in event.proto, name
  * the one that was typed. Returns 1 when the text stays as it is, and 0 when out is to replace it;
  * -1: it is refused, as a postal code where the INSEE code belongs.

@@ -32,7 +32,7 @@ static int read_day(const char *name, const char *text, char out[VALUE_TEXT_SIZE
 	if (strlen(text) == strlen("YYYY") && text[strspn(text, "0123456789")] == '\0')
 		return 1;                              /* a year is enough for some fields */
 	if (civil_read(name, text, &c, f) < 0)
-		return 1;                              /* event_check() says what is accepted */
+		return 1;                              /* event_checked() says what is accepted */
 	snprintf(out, VALUE_TEXT_SIZE, "%04u-%02u-%02u", (unsigned)c.year % 10000,
 		 (unsigned)c.month % 100, (unsigned)c.day % 100);
 	return 0;

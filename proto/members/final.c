@@ -112,12 +112,7 @@ bool registry_settles_fork(const struct registry *r, const char *origin)
 int final_write(struct buffer *out, const struct member *carrier, const struct member *m,
 		const struct checkpoint *version, int64_t time_ms, struct fault *f)
 {
-	char address[ADDRESS_MAX + 1], *list[MEMBER_ADDRESSES_MAX];
-	size_t count = 0;
-	/* Released nodes take the list as it is, and connect to its first address. */
-	for (; count < carrier->address_count && count < MEMBER_ADDRESSES_MAX - 1; count++)
-		list[count] = (char *)carrier->address[count];
+	char address[ADDRESS_MAX + 1];
 	write_address(&m->log, version->size, &version->root, address);
-	list[count++] = address;
-	return move_write(out, carrier->name, count, list, time_ms, f);
+	return move_write(out, carrier->name, 1, (char *[]){ address }, time_ms, f);
 }

@@ -24,13 +24,10 @@ int request_open(struct span note, char network[NETWORK_MAX + 1],
 		 struct member *m, struct fault *f);
 /* Appends the packed Admit statement for m with this time to out. */
 int admit_write(struct buffer *out, const struct member *m, int64_t time_ms, struct fault *f);
-/* Appends the Found statement, entry 0 of a new network, to out. m is the authority. */
-int found_write(struct buffer *out, const char *network, const struct member *m,
-		int64_t time_ms, struct fault *f);
 /*
- * The same for a network whose workshops keep household details out of their logs from the start.
- * Released versions reject unknown fields in a statement, so the order of the fields carries this
- * flag: `found` precedes `time_ms`. Every protobuf decoder accepts both orders.
+ * Appends the Found statement, entry 0 of a new network, to out. m is the authority. In it, `found`
+ * precedes `time_ms`. That order states that the workshops keep household details out of their logs
+ * from the start.
  */
 int found_write_private(struct buffer *out, const char *network, const struct member *m,
 			int64_t time_ms, struct fault *f);

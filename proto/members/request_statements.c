@@ -52,8 +52,8 @@ int petition_admit(struct buffer *out, const struct petition *p, int64_t time_ms
 	return admit_for(out, &p->member, p, time_ms, f);
 }
 
-static int found_write_ordered(struct buffer *out, const char *network, const struct member *m,
-			       int64_t time_ms, bool time_last, struct fault *f)
+int found_write_private(struct buffer *out, const char *network, const struct member *m,
+			int64_t time_ms, struct fault *f)
 {
 	struct member full = *m;
 	struct member_message member;
@@ -67,23 +67,9 @@ static int found_write_ordered(struct buffer *out, const char *network, const st
 	found.authority = &member.message;
 	s.body_case = TRAC__STATEMENT__BODY_FOUND;
 	s.found = &found;
-	if (time_last) {
-		pack(&s, out);
-		trac__statement__init(&s);
-	}
+	pack(&s, out);
+	trac__statement__init(&s);
 	return statement_write(out, &s, time_ms, f);
-}
-
-int found_write(struct buffer *out, const char *network, const struct member *m,
-		int64_t time_ms, struct fault *f)
-{
-	return found_write_ordered(out, network, m, time_ms, false, f);
-}
-
-int found_write_private(struct buffer *out, const char *network, const struct member *m,
-			int64_t time_ms, struct fault *f)
-{
-	return found_write_ordered(out, network, m, time_ms, true, f);
 }
 
 int epoch_write(struct buffer *out, const struct epoch_request *q, int64_t time_ms,

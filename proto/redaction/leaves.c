@@ -275,7 +275,7 @@ static const struct rule {
 	char field[20];
 	bool (*leaves)(const char *text);
 } rules[] = {
-	/* dates, places and codes of the law: event_check() knows their forms */
+	/* dates, places and codes of the law: event_checked() knows their forms */
 	{ "commune", always }, { "origin_commune", always }, { "department", always },
 	{ "retired_on", always }, { "in_service_on", always }, { "expires_on", always },
 	{ "waste_code", always }, { "media_type", always },

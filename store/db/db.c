@@ -27,8 +27,6 @@ const char *const table_name[TABLE_COUNT] = {   /* in the order of enum table */
 	"names", "watch", "evidence", "cosigned", "sorted",
 };
 
-static size_t map_first = MAP_FIRST;
-
 /* --- faults --- */
 
 int db_fault(struct store *s, int rc, const char *what, struct fault *f)
@@ -137,7 +135,7 @@ static int env_open(struct store *s, bool write, struct fault *f)
 	if (!rc)
 		rc = mdb_env_set_maxreaders(s->env, READERS_MAX);
 	if (!rc && write)
-		rc = mdb_env_set_mapsize(s->env, map_first);
+		rc = mdb_env_set_mapsize(s->env, MAP_FIRST);
 	if (!rc)
 		rc = mdb_env_open(s->env, s->place.path, MDB_NOTLS | flags, 0600);
 	if (!rc)
@@ -203,11 +201,6 @@ void store_close(struct store *s)
 		close(s->locks);
 	place_release(&s->place);
 	free(s);
-}
-
-void store_map_first(size_t bytes)
-{
-	map_first = bytes ? bytes : MAP_FIRST;
 }
 
 const uint8_t *store_uuid(const struct store *s)

@@ -101,12 +101,6 @@ void txn_append(struct txn *t, enum table table, struct span key, struct span va
 	txn_write(t, table, NULL, key, &v, MDB_APPEND);
 }
 
-void *txn_reserve(struct txn *t, enum table table, struct span key, size_t size)
-{
-	MDB_val v = { size, NULL };
-	return txn_write(t, table, NULL, key, &v, MDB_RESERVE) ? v.mv_data : NULL;
-}
-
 bool txn_delete(struct txn *t, enum table table, struct span key)
 {
 	MDB_val k = val_of(key);

@@ -4,13 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "proto/calendar/civil.h"
 #include "proto/event/event.h"
 #include "proto/ident/data.h"
 #include "proto/redaction/recipient.h"
 
 #define COMPANIES 202
 #define DONORS_EACH 12
-#define DAY_MS INT64_C(86400000)
 
 /* The event that is being made, and what it points to. */
 struct making {

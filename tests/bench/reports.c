@@ -5,13 +5,13 @@
 #include <string.h>
 
 #include "daemon/common/seal.h"
+#include "proto/calendar/civil.h"
 #include "proto/counting/counting.h"
 #include "proto/event/event.h"
 #include "tests/bench/measure.h"
 
 #define MONTHS_MAX 120
 #define REPORT_BYTES_MAX (1 << 20)
-#define DAY_MS INT64_C(86400000)
 
 static unsigned month_of(unsigned day)
 {

@@ -190,7 +190,7 @@ static struct member member_make(const char *name, unsigned role, const struct s
 static void write_found(struct buffer *b)
 {
 	struct member m = member_make("authority", TRAC__ROLE__AUTHORITY, authority);
-	REQUIRE(found_write(b, FUZZ_NETWORK, &m, DATE_MS, &fault) == 0);
+	REQUIRE(found_write_private(b, FUZZ_NETWORK, &m, DATE_MS, &fault) == 0);
 }
 
 static void write_admit(struct buffer *b)

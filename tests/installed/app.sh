@@ -89,7 +89,6 @@ restores() {
 	at desk cat /srv/code | at second runuser -u marie -- \
 		sudo trac restore --keys "$DRIVE" --passphrase-file -
 	[ "$(at second find /var/lib/tracd/attachments -regex '.*/[0-9a-f]+' | wc -l)" = 1 ]
-	at second systemctl start tracd
 	at second runuser -u marie -- sh -ec 'trac note 5CG8123ABC | grep "new battery"
 		trac record received serial=5CG8456DEF origin=external donor_type=company'
 	wait_for "the restored workshop publishes" at second trac --home /srv/authority show 5CG8456DEF

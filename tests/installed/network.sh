@@ -27,8 +27,7 @@ installs() {
 }
 founds() {
 	marie server 'sudo trac init authority --network test.example --name server \
-			--address 127.0.0.1:7500 --public-url https://test.example
-		sudo systemctl start tracd'
+			--address 127.0.0.1:7500 --public-url https://test.example'
 }
 works_alone() {
 	marie lac "sudo trac init standalone --name Lac --commune 31555

@@ -47,7 +47,6 @@ no_unit_failed() {
 is_founded() {
 	at authority trac init authority --network test.example --name authority \
 		--listen 127.0.0.1:7501 --http 127.0.0.1:7502 | tee "$WORK/founded"
-	at authority systemctl start tracd
 	[ "$(state authority ActiveState)" = active ]
 }
 # uses a host name, which the unit's sandbox must allow to be resolved
@@ -57,7 +56,7 @@ joins() {
 		--authority "$(awk '$1 == "authority" { print $2 }' "$WORK/founded")" \
 		--peer "$(sed -n 's/^join *\(.*\)@.*/\1/p' "$WORK/founded")@authority.test.example:7501"
 	at atelier trac member request | at authority trac member admit /dev/stdin
-	at atelier systemctl start tracd
+	[ "$(state atelier ActiveState)" = active ]
 }
 link() { wait_for "the two link" count atelier links 1; }
 event_crosses() {
@@ -220,13 +219,12 @@ comes_from_there() {
 		keeper@authority.test.example:saved/atelier /srv/fetched
 	restores_all --from /srv/fetched
 }
-# loses_disk OPTION...: the home is lost, and comes back by doing what trac restore says
+# loses_disk OPTION...: the home is lost, and trac restore brings it back
 loses_disk() {
 	# shellcheck disable=SC2016  # the dollars are those of the machine
 	at atelier sh -ec 'systemctl stop tracd
 		find /var/lib/tracd -mindepth 1 -delete
-		trac restore "$@" --passphrase-file /srv/words | tee /srv/said
-		sh -ec "$(sed -n "s/^To start the node, run: //p" /srv/said)"' sh "$@"
+		trac restore "$@" --passphrase-file /srv/words' sh "$@"
 	[ "$(state atelier ActiveState)" = active ]
 	link
 	wait_for "its log is back" at atelier trac show 5CG8123ABC
@@ -286,8 +284,8 @@ step "the packages install" installs
 step "they install from a repository, by the commands of doc/install.md" installs_from_repository
 step "they bring user, folders, units, pages, the national list and completion" both has_all
 step "a node that is not set up stays silent" both is_silent
-step "trac init as root founds a network, and systemctl starts its node" is_founded
-step "a workshop joins, and systemctl starts its node" joins
+step "trac init as root founds a network, and starts its node" is_founded
+step "a workshop joins, and its node runs" joins
 step "the two link over TCP" link
 step "an event crosses" event_crosses 5CG8123ABC
 step "the authority says over HTTP that it is well" is_healthy

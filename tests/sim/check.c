@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/sim/defects.h"
 #include "tests/sim/world.h"
 
 /* --- what each author has published --- */

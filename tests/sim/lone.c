@@ -67,7 +67,7 @@ void add_member(struct lone *b, unsigned i, bool hub)
 	assert_int_equal(0, member_complete(&m, NET, key, &f));
 	buffer_init(&out, ENTRY_SIZE_MAX);
 	if (i == 0)
-		assert_int_equal(0, found_write(&out, NET, &m, 1, &f));
+		assert_int_equal(0, found_write_private(&out, NET, &m, 1, &f));
 	else
 		assert_int_equal(0, admit_write(&out, &m, 1, &f));
 	apply(b, &out);

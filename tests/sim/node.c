@@ -222,7 +222,7 @@ void node_admit(struct world *w, unsigned id)
 	buffer_init(&b, ENTRY_SIZE_MAX);
 	rc = member_complete(&m, NETWORK, signer_verifier(n->signer)->key, &f);
 	if (rc == 0)
-		rc = id == AUTHORITY ? found_write(&b, NETWORK, &m, w->now, &f) :
+		rc = id == AUTHORITY ? found_write_private(&b, NETWORK, &m, w->now, &f) :
 			admit_write(&b, &m, w->now, &f);
 	if (rc) {
 		world_fail(w, n, "cannot be admitted: %.100s", f.text);

@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "proto/input/input.h"
+#include "proto/wire/unpack.h"
 
 #define SHA "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
 #define ID "00112233445566778899aabbccddeeff"
@@ -146,4 +147,12 @@ void event_sample(struct buffer *out, unsigned i, unsigned device, unsigned numb
 		: snprintf(pairs, sizeof pairs, "%s", samples[i]);
 	assert_in_range(size, 1, sizeof pairs - 1);
 	event_build(out, k->name, pairs, number);
+}
+
+int event_check(struct span bytes, int64_t now_ms, struct fault *f)
+{
+	Trac__Event *e = event_checked(bytes, now_ms, f);
+	const int rc = e ? event_check_mode(e, f) : -1;
+	unpack_free(e);
+	return rc;
 }

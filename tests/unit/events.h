@@ -28,4 +28,7 @@ void event_sample(struct buffer *out, unsigned i, unsigned device, unsigned numb
 /* The fields that event_sample() sets for the kind, without the device. */
 const char *event_sample_pairs(unsigned i);
 
+/* Checks an event as trac does before it sends a new one. */
+int event_check(struct span bytes, int64_t now_ms, struct fault *f);
+
 #endif

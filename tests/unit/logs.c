@@ -174,7 +174,7 @@ void test_network_init(struct test_network *n, const char *name, uint8_t seed)
 	if (!n->signer)
 		fail(&f);
 	buffer_init(&b, ENTRY_SIZE_MAX);
-	if (found_write(&b, name, &n->authority.member, n->time_ms, &f))
+	if (found_write_private(&b, name, &n->authority.member, n->time_ms, &f))
 		fail(&f);
 	test_network_say(n, &b);
 	buffer_clear(&b);

@@ -184,8 +184,8 @@ static int set_results(struct form *form, const char *failed, bool is_strict, st
 			  "functions_expected", "1", "results", "power:success", NULL);
 }
 
-/* Makes the results from the outcome and the failed functions. Released nodes would ignore a
- * failure that names no function, so the results are then left missing. */
+/* Makes the results from the outcome and the failed functions. The verdicts are by function, and
+ * would ignore a failure that names none, so the results are then left missing. */
 static int add_test(struct form *form, bool is_strict, struct fault *f)
 {
 	struct fields *event = &form->event;

@@ -1,5 +1,5 @@
 /*
- * The stored texts of an action. Released versions read them too, so their format is fixed.
+ * The stored texts of an action. Earlier releases stored them too, so their format is fixed.
  *
  *	subject  "laptop=5CG8123ABC" for one device, or "laptop:5 screen:2" for several
  *	answers  NAME=VALUE, separated by tabs; for a pending import, the index of its next event

@@ -79,7 +79,7 @@ static int complete_technique(const Trac__DataErased *b, struct fields *changes,
 		return -1;
 	if (!b->tool && clear_unless_changed(changes, "tool", f) < 0)
 		return -1;
-	if (b->medium && b->medium->type == TRAC__MEDIUM_TYPE__MEDIUM_OTHER)
+	if (!b->medium || !b->medium->type || b->medium->type == TRAC__MEDIUM_TYPE__MEDIUM_OTHER)
 		return clear_unless_changed(changes, "medium.type", f);
 	return 0;
 }
@@ -216,6 +216,8 @@ static Trac__Event *make_draft(const Trac__Event *e, const struct fields *all, s
 {
 	struct defaults d = { .commune = e->commune, .now_ms = clock_now_ms() };
 	struct buffer bytes = { .max = SIZE_MAX };
+	/* After a restore, a hand-over may have lost its mode. */
+	d.is_copy = event_check_mode(e, &(struct fault){}) < 0;
 	return open_buffer(&bytes, fields_event(all, &d, &bytes, d.id, f), f);
 }
 

@@ -481,7 +481,7 @@ static int finish_event(struct buffer *out, size_t start, const struct defaults 
 			struct fault *f)
 {
 	const struct span bytes = { out->data + start, out->used - start };
-	struct unstated storage;
+	Trac__LockType storage;
 	if (by->needs_details)
 		return event_check_complete(bytes, by->now_ms, f);
 	Trac__Event *e = event_checked(bytes, by->now_ms, f);

@@ -111,7 +111,7 @@ struct defaults {
 struct defaults defaults_with_id(const uint8_t id[EVENT_ID_SIZE]);
 
 /*
- * Builds the event, checks it with event_check() and appends it to out. The field
+ * Builds the event, checks it with event_checked() and appends it to out. The field
  * "kind" selects its type. "id", "date" and "commune" override the defaults; a date
  * without zone is in the local zone of that day. Names of people become codes. Sets id to the id
  * of the event. A detail that is not given stays unstated (proto/event/unstated.h).

@@ -60,7 +60,7 @@ static struct form_disk make_choice(const struct life *l, const struct disk_entr
 		hex_write(choice.entry, d->opened->event->id.data, EVENT_ID_SIZE);
 	if (d->opened && medium_is_other_disk(event_medium(d->opened->event)))
 		choice.is_original = false;
-	if (!d->type && !d->serial)
+	if (!d->type)
 		choice.type = TRAC__MEDIUM_TYPE__MEDIUM_OTHER;
 	return choice;
 }

@@ -35,8 +35,7 @@ static bool is_relevant(const struct form *form, const struct form_step *step)
 	if (is_about(step, "to_owner"))
 		return false; /* a hand-back is an action of its own */
 	if (is_hand_back(&form->given) || is_hand_back(&form->event))
-		return !is_about(step, "mode") && !is_about(step, "price_cents")
-		       && !is_about(step, "agreement") && !fields_value(&form->given, step->field);
+		return is_about(step, "recipient_type") && !fields_value(&form->given, step->field);
 	if (is_about(step, "before_bytes") && !strcmp(step->when, "component=ram"))
 		return !form->changes_disk;
 	if (is_about(step, "before_bytes"))

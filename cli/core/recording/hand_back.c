@@ -2,12 +2,11 @@
 #include <stdio.h>
 
 #include "cli/core/recording/internal.h"
-#include "proto/calendar/commune.h"
 #include "proto/device/device.h"
 #include "proto/event/event.h"
 #include "proto/input/value.h"
 
-static const char *const required[] = { "mode", "recipient_type", "public", "department" };
+static const char *const required[] = { "mode", "recipient_type" };
 #define REQUIRED (sizeof required / sizeof *required)
 
 bool is_hand_back(const struct fields *event)
@@ -40,14 +39,11 @@ int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
 	static const Trac__MadeAvailable unknown = TRAC__MADE_AVAILABLE__INIT;
 	const struct life_line *last = life_find_last(l, ANY_CYCLE, EVENT_KIND(MADE_AVAILABLE));
 	const Trac__MadeAvailable *b = last ? last->input->event->made_available : &unknown;
-	char here[4];
-	commune_department(l->line[l->line_count - 1].input->event->commune, here);
 	/* What a workshop keeps private about a household is not copied. An event that still waits
 	 * has these details, because tracd has yet to remove them. */
 	const Trac__MadeAvailable *logged = last && last->input->index < INDEX_PENDING ? b
 										       : &unknown;
 	const int type = b->recipient_type ? b->recipient_type : TRAC__RECIPIENT_TYPE__FINAL_USER;
-	const int public = logged->public_ ? logged->public_ : TRAC__PUBLIC__PUBLIC_NOT_KNOWN;
 	const bool is_lent = b->mode == TRAC__MODE__LOAN || b->mode == TRAC__MODE__RENTAL;
 	const Trac__MadeAvailable *terms = is_lent || type != TRAC__RECIPIENT_TYPE__FINAL_USER
 						   ? b
@@ -55,8 +51,6 @@ int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
 	const char *const value[REQUIRED] = {
 		word_of(&trac__mode__descriptor, terms->mode, false),
 		word_of(&trac__recipient_type__descriptor, type, false),
-		word_of(&trac__public__descriptor, public, false),
-		logged->department ? logged->department : here,
 	};
 	for (unsigned i = 0; i < REQUIRED; i++) {
 		if (value[i] && *value[i] && !fields_value(event, required[i])

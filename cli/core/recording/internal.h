@@ -278,8 +278,8 @@ int given_id_of_reference(struct batch *b, const char *field, const char *refere
 
 /*
  * A hand-back returns a repaired device to the user who already had it. It is a made_available
- * event with to_owner=yes. The fold ignores its other fields, but the event requires them, and
- * older nodes count them in place of those of the first hand-over.
+ * event with to_owner=yes. It repeats the terms of the last hand-over, which count if the fold
+ * knows of no user.
  */
 /* True if the fields state a hand-back, and lack one that the event requires. */
 bool hand_back_is_incomplete(const struct fields *event);

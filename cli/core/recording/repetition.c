@@ -29,6 +29,8 @@ static void read_values(const Trac__Event *e, enum stays hidden, bool ignores_di
 	body_fields(e, out, &ignored);
 	if (medium_is_other_disk(event_medium(e)))
 		fields_set(out, "medium.wwn", WWN_OTHER_DISK, &ignored);
+	if (event_medium(e) && event_medium(e)->type == TRAC__MEDIUM_TYPE__MEDIUM_OTHER)
+		fields_drop(out, "medium.type"); /* It states no more than an absent type. */
 	for (unsigned i = out->count; ignores_disk && i-- > 0;) {
 		if (!strncmp(out->at[i].name, "medium.", strlen("medium.")))
 			fields_drop_at(out, i);

@@ -74,7 +74,7 @@ static const char *disk_of(const Trac__Event *e)
 {
 	const Trac__Medium *m = brief_medium(e);
 	if (!m)
-		return e->body_case == TRAC__EVENT__BODY_DATA_ERASED ? "?" : NULL;
+		return event_medium(e) ? "?" : NULL;
 	return m->serial ? m->serial : medium_wwn(m) ? m->wwn : "?";
 }
 

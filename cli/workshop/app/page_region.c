@@ -12,6 +12,7 @@
 #include "cli/render/workshops.h"
 #include "cli/workshop/web/ui.h"
 #include "daemon/pages/communes.h"
+#include "proto/calendar/civil.h"
 #include "proto/event/event.h"
 #include "proto/event/kind.h"
 #include "proto/indicators/indicators.h"
@@ -22,7 +23,6 @@
 #define LAST (MONTHS - 2)              /* the last complete month */
 #define TREND 12                       /* months in the small chart of a workshop */
 #define PACE 3                         /* months from which the next one is estimated */
-#define DAY_MS (INT64_C(24) * 3600 * 1000)
 #define AT_LEAST "≥\u00a0"
 #define NOT_KNOWN "–"
 
@@ -104,7 +104,7 @@ static void add_figure(struct region *r, const struct shown *one)
 		i++;
 	if (sscanf(one->group, "%4u-%2u", &year, &month) != 2)
 		return;
-	const unsigned at = year * 12 + month - 1 - r->first;
+	const unsigned at = MONTH_NUMBER(year, month) - r->first;
 	if (k == NUMBERS || i == r->count || at >= MONTHS)
 		return;
 	r->due_ms = one->due_ms ? one->due_ms : r->due_ms;
@@ -121,7 +121,7 @@ static int region_load(const struct visit *v, json_t *list, struct region *r, st
 	json_t *one;
 	size_t i;
 	r->now_ms = clock_now_ms();
-	r->first = month_of(r->now_ms) - (MONTHS - 1);
+	r->first = month_at(r->now_ms, 0) - (MONTHS - 1);
 	r->year = (r->first + LAST) / 12;
 	r->workshop = calloc(json_array_size(list) + 1, sizeof *r->workshop);
 	json_array_foreach(list, i, one) {
@@ -372,8 +372,7 @@ static void write_name(struct visit *v, const struct workshop *w)
 		     foreign(commune_title(text_in(w->row, "commune"), commune)),
 		     foreign(department));
 	if (*version)
-		html(v, "<small>tracd %s</small>",
-		     strcmp(version, "1.5.0 or older") ? foreign(version) : _("1.5.0 or older"));
+		html(v, "<small>tracd %s</small>", foreign(version));
 	html(v, "</th>");
 }
 
@@ -555,7 +554,7 @@ static void write_region(struct visit *v, struct region *r)
 /* The file covers the same year as the table of workshops. */
 static int export_csv(struct visit *v, struct fault *f)
 {
-	const unsigned year = (month_of(clock_now_ms()) - 1) / 12 % 10000;
+	const unsigned year = (month_at(clock_now_ms(), 0) - 1) / 12 % 10000;
 	char from[8], to[8];
 	snprintf(from, sizeof from, "%04u-01", year);
 	snprintf(to, sizeof to, "%04u-12", year);

@@ -153,10 +153,7 @@ int feed_write(const char *home, const char *after, bool waits, FILE *out, struc
 			poll(NULL, 0, FEED_POLL_MS);
 	}
 	client_close(&client);
-	/* Released versions import the last line only if it has nothing but the cursor. */
-	json_object_del(page, "restarted");
-	if (json_array_size(restarted))
-		json_object_set(page, "restarted", restarted);
+	json_object_set(page, "restarted", restarted);
 	json_decref(restarted);
 	if (!page)
 		return -1;

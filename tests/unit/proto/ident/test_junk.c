@@ -16,7 +16,7 @@ static const struct {
 	bool (*is_junk)(const char *value);
 } judges[] = {
 	{ "label", label_is_junk }, { "mac", mac_is_junk }, { "maker", maker_is_junk },
-	{ "model", model_is_junk }, { "serial", serial_is_junk }, { "uuid", uuid_is_junk },
+	{ "serial", serial_is_junk }, { "uuid", uuid_is_junk },
 };
 
 static bool (*judge_of(const struct data_row *r))(const char *value)
@@ -88,9 +88,6 @@ static void the_rest_is_good(void **state)
 	assert_false(label_is_junk("7"));
 	assert_false(maker_is_junk("HP"));
 	assert_false(maker_is_junk("OEMCOMPANY"));
-	assert_false(model_is_junk("LATITUDE7490"));
-	assert_true(model_is_junk("SYSTEMPRODUCTNAME"));
-	assert_true(model_is_junk(""));
 	assert_true(serial_is_junk(""));
 	assert_true(serial_is_junk("0110"));
 }

@@ -188,7 +188,7 @@ static void refuses_to_write_what_would_be_refused(void **state)
 	t.member.role = TRAC__ROLE__HUB;
 	strcpy(t.member.commune, "abcde");
 	assert_int_equal(request_write(&b, NETWORK, &t.member, t.signer, &f), -1);
-	assert_int_equal(found_write(&b, NETWORK, &t.member, 1, &f), -1);
+	assert_int_equal(found_write_private(&b, NETWORK, &t.member, 1, &f), -1);
 	assert_int_equal(revoke_write(&b, "No Name", 1, 0, 1, &f), -1);
 	assert_int_equal(revoke_write(&b, "a", 1, 99, 1, &f), -1);
 	assert_int_equal(b.used, 0);

@@ -42,8 +42,7 @@ static void a_store_keeps_its_rows_and_id(void **state)
 	assert_false(txn_get(t, TABLE_HEADS, text_span("b"), &v));
 	assert_true(txn_delete(t, TABLE_HEADS, text_span("a")));
 	assert_false(txn_delete(t, TABLE_HEADS, text_span("a")));
-	void *room = txn_reserve(t, TABLE_HEADS, text_span("r"), 5);
-	memcpy(room, "12345", 5);
+	txn_put(t, TABLE_HEADS, text_span("r"), text_span("12345"));
 	must_commit(t);
 	t = must_begin(s, false);
 	assert_false(txn_get(t, TABLE_HEADS, text_span("a"), &v));
@@ -143,7 +142,7 @@ static void the_first_failure_sticks(void **state)
 	txn_fail(t, &second);
 	assert_true(txn_failed(t));
 	assert_false(txn_get(t, TABLE_HEADS, text_span("a"), &v));
-	assert_null(txn_reserve(t, TABLE_HEADS, text_span("b"), 1));
+	txn_put(t, TABLE_HEADS, text_span("b"), text_span("1"));
 	assert_int_equal(txn_commit(t, &f), -1);
 	assert_string_equal(f.text, "first");
 	assert_false(store_is_dead(s));

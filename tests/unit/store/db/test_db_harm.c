@@ -14,11 +14,21 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "store/db/db_internal.h"
 #include "tests/unit/store_help.h"
 
 /* --- growth of the map, with a reader in another process --- */
 
 #define BIG (1 << 20)
+static uint8_t big[BIG];
+
+/* The map would otherwise have to grow only after a gigabyte. */
+static struct store *open_with_small_map(const char *dir)
+{
+	struct store *s = must_open(dir, STORE_WRITE);
+	assert_int_equal(mdb_env_set_mapsize(s->env, BIG), 0);
+	return s;
+}
 
 static void put_big(struct store *s, uint32_t i)
 {
@@ -26,9 +36,8 @@ static void put_big(struct store *s, uint32_t i)
 	struct txn *t = must_begin(s, true);
 
 	put_u32(key, i);
-	void *room = txn_reserve(t, TABLE_ENTRIES, (struct span){ key, 4 }, BIG);
-	if (room)
-		memset(room, (int)i, BIG);
+	memset(big, (int)i, BIG);
+	txn_put(t, TABLE_ENTRIES, (struct span){ key, 4 }, (struct span){ big, BIG });
 	must_commit(t);
 }
 
@@ -57,12 +66,13 @@ static void the_map_grows_under_a_reader(void **state)
 	char c = 0;
 	(void)state;
 
-	store_map_first(BIG);
 	store_close(must_open(dir, STORE_WRITE));
 	assert_int_equal(pipe(ask) | pipe(answer), 0);
 	pid_t pid = fork();
 	if (pid == 0) {
 		struct store *r = store_open(dir, STORE_READ_ONLY, &f);
+		if (r && mdb_env_set_mapsize(r->env, BIG) != 0)
+			_exit(3);
 		while (r && read(ask[0], &i, 4) == 4 && i != UINT32_MAX) {
 			c = (char)read_big(r, i);
 			if (write(answer[1], &c, 1) != 1)
@@ -71,7 +81,7 @@ static void the_map_grows_under_a_reader(void **state)
 		store_close(r);
 		_exit(!r);
 	}
-	struct store *s = must_open(dir, STORE_WRITE);
+	struct store *s = open_with_small_map(dir);
 	for (i = 0; i < 100; i++) {
 		put_big(s, i);
 		if (i % 10 != 0)
@@ -87,7 +97,6 @@ static void the_map_grows_under_a_reader(void **state)
 	assert_int_equal(status, 0);
 	store_close(s);
 	close(ask[0]), close(ask[1]), close(answer[0]), close(answer[1]);
-	store_map_first(0);
 	scratch_remove(dir);
 }
 
@@ -127,13 +136,13 @@ static void a_full_map_refuses_then_grows(void **state)
 	struct span v;
 	(void)state;
 
-	store_map_first(BIG);
-	struct store *s = must_open(dir, STORE_WRITE);
+	struct store *s = open_with_small_map(dir);
 	for (int round = 0; round < 10; round++) {
 		struct txn *t = must_begin(s, true);
 		for (uint32_t i = 0; i < 40; i++) {
 			put_u32(key, i);
-			txn_reserve(t, TABLE_ENTRIES, (struct span){ key, 4 }, BIG);
+			txn_put(t, TABLE_ENTRIES, (struct span){ key, 4 },
+				(struct span){ big, BIG });
 		}
 		if (txn_commit(t, &f) == 0)
 			break;
@@ -147,7 +156,6 @@ static void a_full_map_refuses_then_grows(void **state)
 	assert_true(txn_get(t, TABLE_ENTRIES, (struct span){ key, 4 }, &v));
 	txn_abort(t);
 	store_close(s);
-	store_map_first(0);
 	scratch_remove(dir);
 }
 

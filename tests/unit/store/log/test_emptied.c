@@ -167,10 +167,11 @@ static void a_copy_has_nothing_beside_its_rows(void **state)
 		for (uint8_t i = 0; i < 40; i++) {
 			const uint8_t key[2] = { i, 'k' };
 			struct txn *t = must_begin(s, true);
-			uint8_t *large = txn_reserve(t, TABLE_WATCH, (struct span){ key, 2 },
-						     2100U + 150U * i);
+			uint8_t large[8192];
 
-			memset(large, 'a' + i % 26, 2100U + 150U * i);
+			memset(large, 'a' + i % 26, sizeof large);
+			txn_put(t, TABLE_WATCH, (struct span){ key, 2 },
+				(struct span){ large, 2100U + 150U * i });
 			must_commit(t);
 		}
 	}
