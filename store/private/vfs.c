@@ -13,6 +13,7 @@
 #include <sqlite3.h>
 
 #include "proto/base/bytes.h"
+#include "store/private/suspension.h"
 
 #define CONTENT_SIZE (VFS_PAGE_SIZE - VFS_CHECKSUM_SIZE)
 
@@ -132,6 +133,34 @@ static int control_file(sqlite3_file *file, int operation, void *argument)
 	return plain_io->xFileControl(file, operation, argument);
 }
 
+static bool excludes_others(sqlite3_file *file)
+{
+	int level = SQLITE_LOCK_NONE;
+	plain_io->xFileControl(file, SQLITE_FCNTL_LOCKSTATE, &level);
+	return level > SQLITE_LOCK_SHARED;
+}
+
+/* An attempt that fails may still leave a lock that keeps new readers out. */
+static int lock_file(sqlite3_file *file, int level)
+{
+	const bool begins = level > SQLITE_LOCK_SHARED && !excludes_others(file);
+	if (begins)
+		suspension_defer();
+	const int status = plain_io->xLock(file, level);
+	if (begins && !excludes_others(file))
+		suspension_allow();
+	return status;
+}
+
+static int unlock_file(sqlite3_file *file, int level)
+{
+	const bool ends = excludes_others(file);
+	const int status = plain_io->xUnlock(file, level);
+	if (ends)
+		suspension_allow();
+	return status;
+}
+
 /* A checkpoint that cannot get the write lock continues without it. Before SQLite 3.51.3, it can
  * then lose the transaction of a writer that restarts the WAL, so it is stopped here. */
 static int lock_wal(sqlite3_file *file, int lock, int count, int flags)
@@ -139,7 +168,11 @@ static int lock_wal(sqlite3_file *file, int lock, int count, int flags)
 	const bool is_exclusive = flags == (SQLITE_SHM_LOCK | SQLITE_SHM_EXCLUSIVE);
 	if (lock == WAL_BACKFILL_LOCK && is_exclusive && wal_writer != file)
 		return SQLITE_BUSY;
+	if (is_exclusive)
+		suspension_defer();
 	const int status = plain_io->xShmLock(file, lock, count, flags);
+	if (is_exclusive ? status != SQLITE_OK : flags & SQLITE_SHM_EXCLUSIVE)
+		suspension_allow();
 	if (lock == WAL_WRITE_LOCK && status == SQLITE_OK)
 		wal_writer = is_exclusive ? file : NULL;
 	return status;
@@ -364,6 +397,8 @@ static int open_file(sqlite3_vfs *vfs, const char *path, sqlite3_file *file, int
 	verified_io = *plain_io;
 	verified_io.iVersion = 2; /* A memory map would bypass the checksums. */
 	verified_io.xFileControl = control_file;
+	verified_io.xLock = lock_file;
+	verified_io.xUnlock = unlock_file;
 	verified_io.xShmLock = lock_wal;
 	verified_io.xRead = read_verified;
 	verified_io.xWrite = write_with_checksum;
