@@ -63,7 +63,7 @@ def french_indicators() -> str:
 
 def warnings() -> str:
     meanings = dict(find_all(r"^\t(WARNING_\w+), +/\* (.*) \*/$",
-                             read("cli/core/recording/recording.h")))
+                             read("cli/core/recording/warnings.h")))
     rules = find_all(r'\[(WARNING_\w+)\] = \{ "(\w+)", (\w+),', read("cli/core/recording/rules.c"))
     return table("Code | Class | Meaning", sorted(
         (f"`{code}`", ruling.lower(), meanings[name]) for name, code, ruling in rules))

@@ -147,7 +147,7 @@ static unsigned need_review(struct context *c)
 	char number[NUMBER_TEXT];
 	struct fault ignored;      /* trac review tells it */
 	struct waiting r;
-	unsigned count = waiting_open(&r, c->home, false, &ignored) < 0 ? 0 : waiting_count(&r);
+	unsigned count = waiting_open(&r, c->home, &ignored) < 0 ? 0 : waiting_count(&r);
 	waiting_close(&r);
 	if (count)
 		need(c, dngettext("trac", "%s imported item needs a decision: run trac review",

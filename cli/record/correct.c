@@ -371,7 +371,7 @@ static bool corrects_fields(const struct fields *all)
 
 int record_as_edit(struct context *c, const char *kind, const struct arguments *a, struct fault *f)
 {
-	const struct action *action = kind_by_name(kind) ? NULL : action_typed(kind);
+	const struct action_type *action = kind_by_name(kind) ? NULL : action_typed(kind);
 	const bool is_correction = kind_by_name(kind) == kind_by_tag(TRAC__EVENT__BODY_CORRECTED);
 	const bool has_device = a->count && !strchr(a->operand[0], '=');
 	char target[TEXT_MAX + 2];

@@ -169,7 +169,7 @@ static const char *find_typed_name(const struct kind *k, const char *field, bool
 	return own ? own : field;
 }
 
-void explain_list_fields(const struct kind *k, const struct action *action, bool french,
+void explain_list_fields(const struct kind *k, const struct action_type *action, bool french,
 			 struct buffer *out)
 {
 	char room[FIELD_NAME_SIZE];
@@ -234,13 +234,13 @@ static void print_title(struct context *c, const struct kind *k)
 }
 
 /* The level of a wipe, and the other details, are needed only in strict mode. */
-static bool is_needed(const struct kind *k, const struct action *action, const struct field_rule *r)
+static bool is_needed(const struct kind *k, const struct action_type *action, const struct field_rule *r)
 {
 	return r->required && !r->is_detail && !action_implies(k, action, r->name);
 }
 
 /* The names of the session's language come first. */
-static int print_kind(struct context *c, const struct kind *k, const struct action *action,
+static int print_kind(struct context *c, const struct kind *k, const struct action_type *action,
 		      struct fault *f)
 {
 	char accepted[WORDS_ROOM], french[FIELD_NAME_SIZE];
@@ -348,7 +348,7 @@ int explain_kind(struct context *c, const char *topic, struct fault *f)
 {
 	if (!strcmp(topic, "all"))
 		return print_page(c);
-	const struct action *action;
+	const struct action_type *action;
 	const struct kind *k = statement_find_kind(topic, &action, f);
 	if (!k)
 		return fault_set(f, FAULT_USAGE,

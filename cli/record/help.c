@@ -28,7 +28,7 @@ static const char usual_case[] = N_(
 /* doc/vocabulary.md ends with the actions. */
 static void print_actions_and_options(struct context *c)
 {
-	const struct action *action;
+	const struct action_type *action;
 	fputs(_("\n# The actions\n\n| action | what happened | kind of event |\n"), c->out);
 	fputs("| --- | --- | --- |\n", c->out);
 	for (enum action_id id = 0; (action = action_get(id)); id++) {
@@ -52,7 +52,7 @@ static const char disk_answers[] = N_(
 	"State where it went with destination=. For the disk that went in, give part=new\n"
 	"or part=used, and medium.serial=NUMBER, or disk= with a disk that trac show lists.\n\n");
 
-static void introduce_action(struct context *c, const char *word, const struct action *action)
+static void introduce_action(struct context *c, const char *word, const struct action_type *action)
 {
 	fprintf(c->out, _("usage: trac record %s DEVICE... [FIELD=VALUE...]\n\n"), word);
 	if (action->field)
@@ -67,7 +67,7 @@ int record_help(struct context *c, const char *topic, struct fault *f)
 		fputs(_(usual_case), c->out);
 		return 0;
 	}
-	const struct action *action = kind_by_name(topic) ? NULL : action_typed(topic);
+	const struct action_type *action = kind_by_name(topic) ? NULL : action_typed(topic);
 	if (action && !c->json)
 		introduce_action(c, topic, action);
 	const struct kind *k = action ? action_kind(action) : kind_by_name(topic);

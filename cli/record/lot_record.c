@@ -28,17 +28,16 @@ struct lot_job {
 static void say_understood(const struct lot_job *j)
 {
 	const struct typed_action *t = &j->typed;
-	enum planned_event which;
-	unsigned device;
+	const struct plan *p = &t->selection.plan;
 	fflush(j->c->out);
-	for (unsigned i = 0; action_event_at(&t->plan, i, &device, &which) && device == 0; i++) {
+	for (unsigned i = 0; i < p->count && p->event[i].device == 0; i++) {
 		struct buffer text = { .max = FORM_TEXT_MAX };
-		typed_action_describe(t, 0, action_planned_event(&t->plan, 0, which), &text);
+		typed_action_describe(t, &p->event[i], &text);
 		wrap_format(j->c->err, _("first device, %s: %s\n"),
 			    safe(t->selection.device->typed), text_end(&text));
 		buffer_clear(&text);
 	}
-	for (unsigned i = 0; i < t->plan.count; i++) {
+	for (unsigned i = 0; i < t->selection.count; i++) {
 		if (!typed_action_fne_gaps(t, i))
 			continue;
 		wrap_format(
@@ -99,13 +98,13 @@ static int report(struct lot_job *j, bool dry, int rc, struct fault *f)
 
 static int read_typed(struct lot_job *j, const char *word, struct fault *f)
 {
-	struct statement *s = &j->typed.statement;
-	if (statement_read_words(s, word, j->a->operand, j->a->count, f) < 0
-	    || fields_check_typed(&s->event, NULL, f) < 0)
+	struct action *s = &j->typed.action;
+	if (action_read_words(s, word, j->a->operand, j->a->count, f) < 0
+	    || fields_check_typed(&s->fields, NULL, f) < 0)
 		return -1;
-	if (s->devices.count || fields_device(&s->event))
+	if (s->devices.count || fields_device(&s->fields))
 		return fault_set(f, FAULT_USAGE, "give either a device or --lot, not both");
-	if (fields_value(&s->event, "id"))
+	if (fields_value(&s->fields, "id"))
 		return fault_set(f, FAULT_USAGE,
 				 "the field id cannot be used with --lot, because "
 				 "each device gets its own event. Omit the id. "
@@ -133,7 +132,7 @@ static int work(struct lot_job *j, const char *word, struct fault *f)
 	int rc = typed_action_plan(&j->typed, f) < 0 ? -1 : record_typed(&j->typed, f);
 	if (rc == 0 && !j->c->json && !j->c->quiet)
 		say_understood(j);
-	if (rc < 0 && !j->batch.result.recorded)
+	if (rc < 0 && !j->batch.result.recorded && !(j->c->json && f->about.codes))
 		return -1;
 	rc = report(j, dry, rc, f);
 	const struct batch *b = &j->batch;

@@ -176,7 +176,7 @@ static void supply_test(const struct form *device, struct fields *event, struct 
 
 static int validate(const struct batch *b, const struct fields *event, struct fault *f)
 {
-	return fields_check_typed(event, NULL, f) < 0 ? -1 : recording_validate(b, event, f);
+	return fields_check_typed(event, NULL, f) < 0 ? -1 : action_check_event(b, event, f);
 }
 
 static void find_missing(const struct form *form, const struct batch *b, struct fields *event,
@@ -199,19 +199,18 @@ static void find_missing(const struct form *form, const struct batch *b, struct 
 }
 
 /* The refusal of an event lists the fields of the log, which are not those that users type. */
-static void list_typed_fields(const struct statement *s, struct problem *p)
+static void list_typed_fields(const struct action *s, struct problem *p)
 {
 	struct buffer list = { .max = FAULT_TEXT_MAX };
-	explain_list_fields(s->kind, s->action, lang_is_french(), &list);
+	explain_list_fields(s->kind, s->type, lang_is_french(), &list);
 	fault_set(&p->why, FAULT_INPUT, "\"%s\" has no field \"%s\". Its fields are %s", s->word,
 		  quote_text(p->field).text, text_end(&list));
 	buffer_clear(&list);
 }
 
-void problems_find(const struct action_plan *plan, unsigned device, const struct batch *b,
+void problems_find(const struct action *a, const struct form *form, const struct batch *b,
 		   struct problems *out)
 {
-	const struct form *form = &plan->selection->device[device];
 	struct fields event = { 0 };
 	struct fault why;
 	out->count = out->missing = 0;
@@ -223,7 +222,7 @@ void problems_find(const struct action_plan *plan, unsigned device, const struct
 	if (rc < 0 || given_id_validate(&event, &why) < 0) {
 		add_problem(out, "", &why);
 	} else {
-		const char *question = action_find_disk_question(plan, device, &why);
+		const char *question = action_find_disk_question(form, &why);
 		if (question)
 			set_example(add_missing(out, question, &why), question, question);
 		out->is_example_valid = validate(b, &event, &why) == 0;
@@ -234,7 +233,7 @@ void problems_find(const struct action_plan *plan, unsigned device, const struct
 	}
 	for (struct problem *p = out->at; p < out->at + out->count; p++) {
 		if (fault_is(&p->why, draft_unknown_field))
-			list_typed_fields(plan->statement, p);
+			list_typed_fields(a, p);
 	}
 	fields_clear(&event);
 }

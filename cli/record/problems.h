@@ -29,7 +29,7 @@ struct problems {
  * event_checked(), which reports one problem at a time: each problem is repaired with an example
  * value, and the event is checked again. Never record an example, and show it only with
  * `has_typed_value`: the others are invented. */
-void problems_find(const struct action_plan *plan, unsigned device, const struct batch *b,
+void problems_find(const struct action *a, const struct form *form, const struct batch *b,
 		   struct problems *out);
 
 #endif

@@ -41,48 +41,46 @@ struct command {
 };
 
 /* Prints "5CG8123ABC: received from a company". `reference` is NULL in a dry run. */
-static void print_sentence(const struct command *r, unsigned device, enum planned_event which,
+static void print_sentence(const struct command *r, const struct planned_event *one,
 			   const char *reference)
 {
-	const struct fields *event = action_planned_event(&r->typed.plan, device, which);
-	const struct form *form = &r->typed.selection.device[device];
+	const struct fields *event = &one->fields;
+	const struct form *form = &r->typed.selection.device[one->device];
 	const char *name = form->is_open ? form->typed : fields_device(event);
 	const bool is_terminal = screen_columns(r->c->out) > 0;
 	struct buffer text = { .max = FORM_TEXT_MAX };
 	if (name)
 		write_format(&text, "%s%s", safe(name), _(": "));
-	typed_action_describe(&r->typed, device, event, &text);
+	typed_action_describe(&r->typed, one, &text);
 	if (reference && is_terminal)
 		write_format(&text, " (%s)", reference);
 	fflush(r->c->out);
 	wrap_format(is_terminal ? r->c->out : r->c->err, "%s\n", text_end(&text));
 	buffer_clear(&text);
-	if (which == PLANNED_MAIN)
-		typed_action_advise(&r->typed, device, reference);
+	if (one->is_main)
+		typed_action_advise(&r->typed, one->device, reference);
 }
 
-static void print_event(void *command, uint64_t index, bool is_new)
+static void print_event(void *command, const Trac__Event *, uint64_t index, bool is_new)
 {
 	struct command *r = command;
 	char reference[REFERENCE_MAX];
 	member_reference(r->batch.member, r->batch.epoch, index, reference);
-	const struct action_plan *plan = &r->typed.plan;
+	const struct plan *plan = &r->typed.selection.plan;
 	const uint64_t position = r->count++;
-	enum planned_event which;
-	unsigned device;
-	const bool has_sentence = is_new && action_event_at(plan, position, &device, &which);
+	const bool has_sentence = is_new && position < plan->count;
 	if (r->is_counted)
 		progress_update(&r->progress, 0, 0, r->count);
 	else if (!has_sentence || !screen_columns(r->c->out))
 		fprintf(r->c->out, is_new ? _("recorded: %s\n") : _("already recorded: %s\n"),
 			reference);
 	if (has_sentence)
-		print_sentence(r, device, which, reference);
+		print_sentence(r, &plan->event[position], reference);
 }
 
-static bool refuse_line(void *command, unsigned line, const struct fault *why)
+static bool refuse_line(void *command, const struct fault *why)
 {
-	return stream_refuse(&((struct command *)command)->stream, line, why);
+	return stream_refuse(&((struct command *)command)->stream, why);
 }
 
 /* Finds the first new serial number that looks like a known one. */
@@ -105,9 +103,9 @@ static void find_alike(struct command *r)
  * of its shipment. */
 static bool lacks_shipment(const struct typed_action *t)
 {
-	const struct statement *s = &t->statement;
+	const struct action *s = &t->action;
 	if (s->kind->tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED
-	    || fields_value(&s->event, "shipment"))
+	    || fields_value(&s->fields, "shipment"))
 		return false;
 	for (unsigned i = 0; i < t->selection.count; i++) {
 		const struct form *form = &t->selection.device[i];
@@ -133,14 +131,12 @@ static int record_words(struct command *r, const char *word, const struct argume
 			struct fault *f)
 {
 	struct typed_action *t = &r->typed;
-	enum planned_event which;
-	unsigned device;
 	*t = (struct typed_action){ r->c, a, .batch = &r->batch };
-	memcpy(t->id, r->stream.id, sizeof t->id);
-	if (statement_read_words(&t->statement, word, a->operand, a->count, f) < 0
+	memcpy(t->action.id, r->stream.id, EVENT_ID_SIZE);
+	if (action_read_words(&t->action, word, a->operand, a->count, f) < 0
 	    || select_devices(t, f) < 0 || typed_action_plan(t, f) < 0)
 		return -1;
-	memcpy(r->stream.id, t->plan.device->id, EVENT_ID_SIZE);
+	memcpy(r->stream.id, typed_action_find_main(t)->id, EVENT_ID_SIZE);
 	find_alike(r);
 	const int rc = record_typed(t, f);
 	record_print_tokens(r->c, t->batch, &(size_t){ 0 });
@@ -148,8 +144,8 @@ static int record_words(struct command *r, const char *word, const struct argume
 		return -1;
 	if (!t->batch->options.is_dry_run || !t->batch->listener.acknowledged)
 		return 0;
-	for (unsigned i = 0; action_event_at(&t->plan, i, &device, &which); i++)
-		print_sentence(r, device, which, NULL);
+	for (unsigned i = 0; i < t->selection.plan.count; i++)
+		print_sentence(r, &t->selection.plan.event[i], NULL);
 	return 0;
 }
 
@@ -241,7 +237,7 @@ static int finish(struct command *r, bool stream, int rc, struct fault *f)
 	struct batch *b = &r->batch;
 	char words[WORDS_MAX] = "";
 	progress_end(&r->progress);
-	const unsigned line = b->result.stopped_at ? b->result.stopped_at : r->stream.line;
+	const unsigned line = rc < 0 && f->about.line ? f->about.line : r->stream.line;
 	if (!b->member[0])
 		return rc;
 	if (rc < 0 && !b->options.is_dry_run)

@@ -70,7 +70,7 @@ static int read_answer(const struct form *form, char *answer, char out[FORM_LINE
 }
 
 int record_ask(struct context *c, const struct form *device, const char *field, bool is_optional,
-	       struct statement *s, struct fault *f)
+	       struct action *s, struct fault *f)
 {
 	char answer[ANSWER_MAX], value[FORM_LINE_MAX + 1];
 	struct form form = *device; /* The copy borrows everything. */
@@ -104,5 +104,5 @@ int record_ask(struct context *c, const struct form *device, const char *field, 
 	const enum disk_ask ask = form_disk_ask(&form, field);
 	const bool is_choice = ask == DISK_ASK_IN || form_is_disk_word(&form, ask, value);
 	const char *name = is_choice ? field : form.asked;
-	return statement_add(s, name, value, f) < 0 ? -1 : 1;
+	return action_add_field(s, name, value, f) < 0 ? -1 : 1;
 }

@@ -8,6 +8,6 @@
 /* Asks for a field, and adds the answer to the statement. Returns 1, 0 if there is no such question
  * or an optional one was skipped, or -1. */
 int record_ask(struct context *c, const struct form *device, const char *field, bool is_optional,
-	       struct statement *s, struct fault *f);
+	       struct action *s, struct fault *f);
 
 #endif

@@ -10,7 +10,7 @@
 
 static void offer_kinds(const struct completion *request)
 {
-	const struct action *action;
+	const struct action_type *action;
 	struct fault ignored;
 	for (unsigned i = 0; action_get(i); i++) {
 		const char *name = action_word(i);
@@ -88,7 +88,7 @@ void record_complete(const struct completion *request)
 	const struct arguments *a = request->before;
 	const char *word = given(a, "kind") ? given(a, "kind") : a->count ? a->operand[0] : NULL;
 	const char *equals = strchr(request->word, '=');
-	const struct action *action;
+	const struct action_type *action;
 	struct fault ignored;
 	const struct kind *k = word ? statement_find_kind(word, &action, &ignored) : NULL;
 	if (complete_is_option(request, "kind") || (!request->option && !word))

@@ -23,6 +23,7 @@ int record_open(struct batch *b, const struct context *c, const struct arguments
 		.is_dry_run = given(a, "dry-run"),
 		.no_names = given(a, "no-names"),
 		.reads_files = true,
+		.gives_tokens = true,
 		.reports_warnings = !c->quiet && !c->json,
 		.reports_names = !c->quiet && !c->json,
 	};
@@ -53,7 +54,7 @@ static void advise_lot(const struct typed_action *t, const char *lot, struct buf
 	const struct arguments *a = t->arguments;
 	write_format(out, _("%s is a lot. For all its devices, run:\n"), safe(lot));
 	write_format(out, "  %s",
-		     shell_command("trac record %s --lot %s", t->statement.word, lot).text);
+		     shell_command("trac record %s --lot %s", t->action.word, lot).text);
 	for (int i = 0; i < a->count; i++) {
 		if (strcmp(a->operand[i], lot) != 0)
 			write_format(out, " %s", shell_command("%s", a->operand[i]).text);
@@ -64,7 +65,7 @@ static void advise_lot(const struct typed_action *t, const char *lot, struct buf
 /* Even a failed wipe, which no rule refuses, must not make a device of a lot's name. */
 static int check_not_lot(struct typed_action *t, struct fault *f)
 {
-	const struct statement *s = &t->statement;
+	const struct action *s = &t->action;
 	struct buffer details = { .max = FORM_TEXT_MAX };
 	if (s->devices.count != 1 || !t->selection.device->known.is_new
 	    || kind_movement(s->kind) == MOVEMENT_ARRIVAL
@@ -123,7 +124,7 @@ static void explain(struct typed_action *t, bool can_confirm)
 {
 	struct buffer details = { .max = FORM_TEXT_MAX }, codes = details;
 	write_refused(t, false, &details);
-	warnings_write_codes(&t->batch->result.refused, &codes);
+	warnings_write_set(warnings_set(&t->batch->result.refused), &codes);
 	if (can_confirm) {
 		write_format(&details, "%s\n", _("If the event is true as you typed it, run:"));
 		record_write_confirmed(t, text_end(&codes), &details);
@@ -148,7 +149,7 @@ static int ask(const struct typed_action *t, struct fault *f)
 	write_refused(t, true, &text);
 	wrap_format(t->context->out, "%s", text_end(&text));
 	buffer_reset(&text);
-	typed_action_describe(t, 0, &t->selection.device->event, &text);
+	typed_action_describe(t, typed_action_find_main(t), &text);
 	wrap_format(t->context->out, _("The command would record: %s\n"), text_end(&text));
 	buffer_clear(&text);
 	return person_confirm(t->context->out, _("Record it anyway? [y/N] "), f);
@@ -157,11 +158,11 @@ static int ask(const struct typed_action *t, struct fault *f)
 int record_typed(struct typed_action *t, struct fault *f)
 {
 	struct batch *b = t->batch;
-	uint64_t confirmable;
 	if (check_not_lot(t, f) < 0)
 		return -1;
 	while (typed_action_record(t, f) < 0) {
-		if (!fault_is_refusal(f, &confirmable))
+		const bool confirmable = refusal_is_confirmable(&f->about);
+		if (!f->about.codes)
 			return -1;
 		if (!confirmable || b->result.acknowledged || !is_attended(t)) {
 			explain(t, confirmable);
@@ -169,8 +170,7 @@ int record_typed(struct typed_action *t, struct fault *f)
 		}
 		if (ask(t, f) < 0)
 			return -1;
-		for (enum warning w = 0; w < WARNING_COUNT; w++)
-			b->options.confirmed |= b->result.refused.text[w] ? WARNING_BIT(w) : 0;
+		b->options.confirmed |= warnings_set(&b->result.refused);
 		json_array_clear(b->result.warnings);
 		f->code = FAULT_NONE;
 	}

@@ -113,14 +113,14 @@ static bool has_placeholder(const struct problems *all)
 }
 
 /* Returns true if the operand gives a field that is invalid. */
-static bool is_invalid(const struct statement *s, const struct problems *all, char *operand)
+static bool is_invalid(const struct action *s, const struct problems *all, char *operand)
 {
-	struct statement one;
+	struct action one = {};
 	bool is_found = false;
-	statement_read_words(&one, s->kind->name, &operand, 1, &(struct fault){ 0 });
+	action_read_words(&one, s->kind->name, &operand, 1, &(struct fault){ 0 });
 	for (unsigned i = 0; i < all->count; i++)
-		is_found |= !all->at[i].is_missing && fields_value(&one.event, all->at[i].field);
-	statement_clear(&one);
+		is_found |= !all->at[i].is_missing && fields_value(&one.fields, all->at[i].field);
+	action_clear(&one);
 	return is_found;
 }
 
@@ -135,7 +135,7 @@ static void write_options(const struct arguments *a, struct buffer *out)
 	}
 }
 
-static void write_start(const struct context *c, const struct statement *s, struct buffer *out)
+static void write_start(const struct context *c, const struct action *s, struct buffer *out)
 {
 	const char *home = getenv("TRAC_HOME");
 	write_format(out, "  trac");
@@ -148,7 +148,7 @@ static void write_start(const struct context *c, const struct statement *s, stru
 }
 
 static void write_command(const struct context *c, const struct arguments *a,
-			  const struct statement *s, const struct problems *all, struct buffer *out)
+			  const struct action *s, const struct problems *all, struct buffer *out)
 {
 	write_format(out, "%s\n",
 		     has_placeholder(all) ? _("Replace the words in capitals, and run:")
@@ -167,7 +167,7 @@ static void write_command(const struct context *c, const struct arguments *a,
 void record_write_confirmed(const struct typed_action *t, const char *codes, struct buffer *out)
 {
 	const struct arguments *a = t->arguments;
-	write_start(t->context, &t->statement, out);
+	write_start(t->context, &t->action, out);
 	for (int i = 0; i < a->count; i++) {
 		if (strncmp(a->operand[i], FIELD_CONFIRM "=", strlen(FIELD_CONFIRM "=")) != 0)
 			write_word(out, a->operand[i]);
@@ -179,8 +179,8 @@ void record_write_confirmed(const struct typed_action *t, const char *codes, str
 
 /* --- the error --- */
 
-static void set_summary(const struct context *c, const struct statement *s,
-			const struct problems *all, struct fault *f)
+static void set_summary(const struct context *c, const struct action *s, const struct problems *all,
+			struct fault *f)
 {
 	char room[FIELD_NAME_SIZE];
 	struct buffer names;
@@ -202,7 +202,7 @@ static void set_summary(const struct context *c, const struct statement *s,
 	buffer_clear(&names);
 }
 
-int record_refuse(struct context *c, const struct arguments *a, const struct statement *s,
+int record_refuse(struct context *c, const struct arguments *a, const struct action *s,
 		  const struct form *form, const struct problems *problems, struct fault *f)
 {
 	const struct problem *first = problems->at;

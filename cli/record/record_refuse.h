@@ -7,7 +7,7 @@
 
 /* Sets the fault, and c->details to a line for each problem and a corrected command. `a` holds the
  * options, and the operands that follow the kind. Returns -1. */
-int record_refuse(struct context *c, const struct arguments *a, const struct statement *s,
+int record_refuse(struct context *c, const struct arguments *a, const struct action *s,
 		  const struct form *form, const struct problems *problems, struct fault *f);
 /* Appends the typed command on an indented line, with the field that confirms these codes. */
 struct typed_action;

@@ -15,6 +15,13 @@
 #include "cli/core/output/text.h"
 #include "cli/terminal/wrap.h"
 
+struct stream_row {
+	struct fields fields;
+	uint8_t id[EVENT_ID_SIZE]; /* unless the fields have one */
+	unsigned line;
+	struct fault refusal;
+};
+
 /* --- signals --- */
 
 static volatile sig_atomic_t interruption; /* the number of the signal, or 0 */
@@ -51,15 +58,13 @@ void stream_raise_signal(void)
 
 /* --- refused lines --- */
 
-bool stream_refuse(struct stream *s, unsigned line, const struct fault *why)
+bool stream_refuse(struct stream *s, const struct fault *why)
 {
-	if (!fault_is_refusal(why, &(uint64_t){ 0 }))
-		return false;
-	for (unsigned i = 0; i < s->count; i++) {
-		if (s->row[i].line == line)
-			s->refusal[i] = *why;
+	for (unsigned i = 0; why->about.codes && i < s->count; i++) {
+		if (s->row[i].line == why->about.line)
+			s->row[i].refusal = *why;
 	}
-	return true;
+	return why->about.codes;
 }
 
 static void report_refusal(const struct stream *s, unsigned line, struct fault why)
@@ -76,18 +81,18 @@ static void report_refusal(const struct stream *s, unsigned line, struct fault w
 static int set_aside(struct stream *s, struct fault *f)
 {
 	const bool is_real = !s->batch->options.is_dry_run;
-	struct waiting review = { .lock = -1 };
+	struct waiting review = {};
 	int rc = 0;
 	for (unsigned i = 0; rc == 0 && i < s->count; i++) {
-		struct listed_action *row = &s->row[i];
-		if (!s->refusal[i].code)
+		struct stream_row *row = &s->row[i];
+		if (!row->refusal.code)
 			continue;
-		report_refusal(s, row->line, s->refusal[i]);
+		report_refusal(s, row->line, row->refusal);
 		if (is_real
-		    && ((!review.home && waiting_open(&review, s->context->home, false, f) < 0)
+		    && ((!review.home && waiting_open(&review, s->context->home, f) < 0)
 			|| attach_fields(&s->batch->client, &row->fields, f) < 0
 			|| !waiting_add_action(&review, "trac record -", &row->fields, row->id,
-					       &s->refusal[i], f)))
+					       &row->refusal, f)))
 			rc = -1;
 	}
 	if (rc == 0 && review.home)
@@ -107,26 +112,65 @@ void record_print_tokens(const struct context *c, const struct batch *b, size_t 
 			json_string_value(token));
 }
 
+static int add_row(struct batch *b, const struct stream_row *row, struct fault *f)
+{
+	struct action a = { .line = row->line };
+	memcpy(a.id, row->id, sizeof a.id);
+	const int rc = action_read_fields(&a, &row->fields, f) < 0 ? -1
+								   : batch_add_action(b, &a, f);
+	action_clear(&a);
+	return rc;
+}
+
+static int announce_rows(const struct stream *s, struct fault *f)
+{
+	struct hashtable devices = {};
+	int rc = 0;
+	batch_forget(s->batch);
+	for (unsigned i = 0; rc == 0 && i < s->count; i++) {
+		batch_expect_fields(s->batch, &s->row[i].fields);
+		rc = action_count_row(&devices, &s->row[i].fields, f);
+	}
+	hashtable_clear(&devices);
+	return rc;
+}
+
+/* The lines before an invalid one are recorded. A fault has the first line that is not. */
+static int record_rows(const struct stream *s, struct fault *f)
+{
+	struct fault why;
+	unsigned added = 0;
+	int rc = announce_rows(s, &why);
+	s->batch->result.stopped_at = 0;
+	while (rc == 0 && added < s->count && (rc = add_row(s->batch, &s->row[added], &why)) == 0)
+		added++;
+	if (rc < 0 && !s->batch->result.stopped_at)
+		why.about.line = s->row[added].line;
+	if (batch_send(s->batch, f) < 0)
+		return -1;
+	if (rc < 0)
+		*f = why;
+	return rc;
+}
+
 static int send_rows(struct stream *s, struct fault *f)
 {
 	struct fault later;
-	int rc = actions_record(s->batch, s->row, s->count, f);
+	int rc = record_rows(s, f) < 0 ? fault_prefix(f, "line %u", f->about.line) : 0;
 	record_print_tokens(s->context, s->batch, &s->tokens_printed);
 	fflush(s->context->out);
 	if (set_aside(s, &later) < 0) {
 		/* The stream must be repeated from its first line that is kept nowhere. */
-		unsigned first = 0;
-		while (!s->refusal[first].code)
+		const struct stream_row *first = s->row;
+		while (!first->refusal.code)
 			first++;
-		s->batch->result.stopped_at = s->row[first].line;
 		s->batch->result.unsure = true;
 		*f = later;
+		f->about.line = first->line;
 		rc = -1;
 	}
-	while (s->count) {
+	while (s->count)
 		fields_clear(&s->row[--s->count].fields);
-		s->refusal[s->count].code = FAULT_NONE;
-	}
 	return rc;
 }
 
@@ -142,12 +186,14 @@ static void derive_id(const struct stream *s, uint8_t id[EVENT_ID_SIZE])
 
 static int add_line(struct stream *s, const char *text, size_t size, struct fault *f)
 {
-	struct listed_action *row = &s->row[s->count];
+	struct stream_row *row = &s->row[s->count];
 	while (size && strchr("\r \t", text[size - 1]) && text[size - 1])
 		size--;
 	if (!size || s->line < s->from)
 		return 0;
-	*row = (struct listed_action){ .line = s->line };
+	row->fields = (struct fields){};
+	row->line = s->line;
+	row->refusal.code = FAULT_NONE;
 	derive_id(s, row->id);
 	if (fields_from_json(&row->fields, text, size, f) < 0) {
 		fields_clear(&row->fields);
@@ -178,7 +224,6 @@ int stream_record(struct stream *s, int fd, struct fault *f)
 	lines_open(&l, fd);
 	int rc = 1;
 	s->row = calloc(BATCH_ROWS, sizeof *s->row);
-	s->refusal = calloc(BATCH_ROWS, sizeof *s->refusal);
 	catch_signal(SIGINT);
 	catch_signal(SIGTERM);
 	while (rc > 0) {
@@ -190,7 +235,6 @@ int stream_record(struct stream *s, int fd, struct fault *f)
 			rc = -1;
 		}
 	}
-	free(s->refusal);
 	free(s->row);
 	lines_close(&l);
 	return rc;

@@ -14,8 +14,7 @@ struct stream {
 	unsigned line;             /* the current line */
 	json_t *refused;           /* [{"line", "detail"}], for the lines that a rule has refused */
 
-	struct listed_action *row; /* the lines that are read, and not sent yet */
-	struct fault *refusal;     /* for each of them */
+	struct stream_row *row; /* the lines that are read, and not sent yet */
 	unsigned count;
 	size_t tokens_printed;
 };
@@ -24,7 +23,7 @@ struct stream {
  * rule refuses goes to the review list. */
 int stream_record(struct stream *s, int fd, struct fault *f);
 /* The listener of the batch calls it. */
-bool stream_refuse(struct stream *s, unsigned line, const struct fault *why);
+bool stream_refuse(struct stream *s, const struct fault *why);
 /* Prints the tokens of the beneficiaries from *printed on. Only a retry shows one again. */
 void record_print_tokens(const struct context *c, const struct batch *b, size_t *printed);
 /* Ends the process with the signal that has ended the stream, if any. */

@@ -6,7 +6,6 @@
 
 #include "cli/core/fields/body.h"
 #include "cli/core/home/home.h"
-#include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/event_sentence.h"
 #include "cli/core/wording/fne_gap.h"
@@ -18,20 +17,17 @@
 #include "proto/input/input.h"
 #include "proto/wire/unpack.h"
 
-/* This hash replaces a file that is not stored yet. */
-#define ATTACHMENT_STAND_IN "0000000000000000000000000000000000000000000000000000000000000000"
-
 /* --- planning --- */
 
 int typed_action_select(struct typed_action *t, struct fault *f)
 {
-	action_plan_clear(&t->plan);
-	action_clear(&t->selection);
+	selection_clear(&t->selection);
+	t->action.selection = &t->selection;
 	if (!t->lot)
-		return action_select_stated(&t->selection, &t->statement, t->batch, f);
+		return action_select_stated(&t->selection, &t->action, t->batch, f);
 	free((void *)t->lot->reason);
 	*t->lot = (struct lot_selection){ t->lot->name, .except = t->lot->except };
-	return action_select_lot(&t->selection, &t->statement, t->batch, t->lot, f);
+	return action_select_lot(&t->selection, &t->action, t->batch, t->lot, f);
 }
 
 static bool may_ask(const struct typed_action *t)
@@ -46,52 +42,29 @@ static int ask_or_refuse(struct typed_action *t, unsigned device, struct fault *
 {
 	const struct form *form = &t->selection.device[device];
 	struct problems *problems = malloc(sizeof *problems);
-	problems_find(&t->plan, device, t->batch, problems);
+	problems_find(&t->action, form, t->batch, problems);
 	int rc = problems->count ? 0 : -1;
 	for (unsigned i = 0; rc == 0 && i < problems->count; i++) {
 		*f = problems->at[i].why;
 		rc = home_blame_settings(t->context->home, f) ? -1 : 0;
 	}
 	if (rc == 0 && problems->missing == problems->count && may_ask(t)) {
-		const char *disk = action_find_disk_prompt(&t->plan, device);
+		const char *disk = action_find_disk_prompt(&t->action, form);
 		rc = record_ask(t->context, form, disk ? disk : problems->at->field, false,
-				&t->statement, f);
+				&t->action, f);
 	}
 	if (rc == 0)
-		rc = record_refuse(t->context, t->arguments, &t->statement, form, problems, f);
+		rc = record_refuse(t->context, t->arguments, &t->action, form, problems, f);
 	if (rc < 0 && (t->selection.lot || t->selection.count > 1))
 		fault_prefix(f, "%s: nothing was recorded", form->typed);
 	free(problems);
 	return rc;
 }
 
-/* Returns the event as it will be signed, without the fields that are resolved only then. */
-static Trac__Event *open_event(const struct typed_action *t, const struct fields *event)
-{
-	struct buffer bytes = { .max = (size_t)2 * ENTRY_SIZE_MAX };
-	struct defaults d = { t->batch->commune, .now_ms = clock_now_ms() };
-	struct fields copy = { 0 };
-	struct fault ignored; /* The event has been validated. */
-	Trac__Event *e = NULL;
-	fields_copy(&copy, event, &ignored);
-	fields_drop(&copy, "beneficiary");
-	fields_drop(&copy, "attachment");
-	if (fields_value(event, "attachment"))
-		fields_add(&copy, "attachment", ATTACHMENT_STAND_IN, &ignored);
-	if (recording_ignores_serial(&copy))
-		fields_drop(&copy, "serial");
-	if (given_id_validate(&copy, &ignored) == 0
-	    && fields_event(&copy, &d, &bytes, d.id, &ignored) == 0)
-		e = event_open((struct span){ bytes.data, bytes.used }, &ignored);
-	fields_clear(&copy);
-	buffer_clear(&bytes);
-	return e;
-}
-
 unsigned typed_action_fne_gaps(const struct typed_action *t, unsigned device)
 {
 	const struct form *form = &t->selection.device[device];
-	Trac__Event *e = open_event(t, &form->event);
+	Trac__Event *e = action_try_event(t->batch, &form->event, &(struct fault){ 0 });
 	unsigned gaps = 0;
 	if (e && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE)
 		gaps = hand_over_fne_gaps(e->made_available, form->known.status.type);
@@ -105,43 +78,34 @@ static int ask_details(struct typed_action *t, unsigned *asked, struct fault *f)
 {
 	const struct form *form = t->selection.device;
 	const unsigned gaps = typed_action_fne_gaps(t, 0);
-	const char *disk = action_find_disk_prompt(&t->plan, 0);
+	const char *disk = action_find_disk_prompt(&t->action, form);
 	int rc = 0;
 	if (disk)
-		return record_ask(t->context, form, disk, false, &t->statement, f);
+		return record_ask(t->context, form, disk, false, &t->action, f);
 	if (gaps & ~*asked & FNE_GAP_PUBLIC) {
 		*asked |= FNE_GAP_PUBLIC;
-		rc = record_ask(t->context, form, "public", true, &t->statement, f);
+		rc = record_ask(t->context, form, "public", true, &t->action, f);
 	}
 	if (rc == 0 && gaps & ~*asked & FNE_GAP_TYPE) {
 		*asked |= FNE_GAP_TYPE;
-		rc = record_ask(t->context, form, "device_type", true, &t->statement, f);
+		rc = record_ask(t->context, form, "device_type", true, &t->action, f);
 	}
 	return rc;
 }
 
 static int check_complete(const struct typed_action *t, unsigned device, struct fault *f)
 {
-	struct fields event = { 0 };
-	int rc = fields_copy(&event, &t->selection.device[device].event, f);
-	fields_drop(&event, "attachment"); /* It may still be the path of a file. */
-	if (rc == 0)
-		rc = recording_validate(t->batch, &event, f);
-	fields_clear(&event);
-	return rc;
+	return action_check_event(t->batch, &t->selection.device[device].event, f);
 }
 
 int typed_action_plan(struct typed_action *t, struct fault *f)
 {
-	struct action_request request = { .statement = &t->statement, .batch = t->batch };
 	unsigned asked = 0;
 	int rc;
-	memcpy(request.id, t->id, sizeof request.id);
 	do {
-		action_plan_clear(&t->plan);
-		rc = action_plan(&t->selection, &request, &t->plan, f);
-		for (unsigned i = 0; rc == 0 && i < t->plan.count; i++) {
-			if (action_validate(&t->plan, i, t->batch, f) < 0
+		rc = action_complete(t->batch, &t->action, f);
+		for (unsigned i = 0; rc == 0 && i < t->selection.count; i++) {
+			if (action_validate(t->batch, &t->selection, i, f) < 0
 			    || (may_ask(t) && check_complete(t, i, f) < 0))
 				rc = ask_or_refuse(t, i, f);
 		}
@@ -158,9 +122,9 @@ int typed_action_plan(struct typed_action *t, struct fault *f)
 static int explain_invalid(struct typed_action *t, struct fault *f)
 {
 	struct fault why;
-	if (fault_is_refusal(f, &(uint64_t){ 0 }) || t->batch->client.fd < 0)
+	if (f->about.codes || t->batch->client.fd < 0)
 		return -1;
-	for (unsigned i = 0; i < t->plan.count; i++) {
+	for (unsigned i = 0; i < t->selection.count; i++) {
 		if (check_complete(t, i, &why) < 0)
 			return ask_or_refuse(t, i, f);
 	}
@@ -171,8 +135,7 @@ static int explain_invalid(struct typed_action *t, struct fault *f)
 static int try_lot(struct typed_action *t, struct fault *f)
 {
 	struct batch *b = t->batch;
-	if (b->options.is_dry_run
-	    || !action_event_at(&t->plan, BATCH_ROWS, &(unsigned){ 0 }, &(enum planned_event){ 0 }))
+	if (b->options.is_dry_run || t->selection.plan.count <= BATCH_ROWS)
 		return 0;
 	struct batch *trial = malloc(sizeof *trial);
 	int rc = batch_open(trial, b->client.home, f);
@@ -180,7 +143,7 @@ static int try_lot(struct typed_action *t, struct fault *f)
 	trial->options.is_dry_run = true;
 	trial->options.reports_names = trial->options.reports_warnings = false;
 	if (rc == 0)
-		rc = action_add(&t->plan, trial, f) < 0 ? -1 : batch_send(trial, f);
+		rc = batch_add_action(trial, &t->action, f) < 0 ? -1 : batch_send(trial, f);
 	if (rc < 0)
 		json_array_extend(b->result.warnings, trial->result.warnings);
 	b->result.refused = trial->result.refused;
@@ -189,37 +152,44 @@ static int try_lot(struct typed_action *t, struct fault *f)
 	return rc;
 }
 
-/* The plan is completed from the history, so it is made again if somebody has written since. */
-static int lock_plan(struct typed_action *t, struct fault *f)
+static int send_plan(struct typed_action *t, struct fault *f)
 {
-	struct batch *b = t->batch;
-	if (fields_value(&t->statement.event, "attachment")) /* Reading a file may take long. */
-		return 0;
-	for (unsigned i = 0; i < t->plan.count; i++)
-		batch_expect_fields(b, &t->selection.device[i].event);
-	const int has_grown = batch_read_expected(b, f) < 0 ? -1 : batch_lock(b, f);
-	if (has_grown <= 0)
-		return has_grown;
-	return typed_action_select(t, f) < 0 ? -1 : typed_action_plan(t, f);
-}
-
-int typed_action_record(struct typed_action *t, struct fault *f)
-{
-	struct fault ignored; /* An empty batch only releases its lock. */
-	const int rc = try_lot(t, f) < 0 || lock_plan(t, f) < 0 ? -1
-								: action_add(&t->plan, t->batch, f);
-	if (rc == 0)
+	for (unsigned i = 0; i < t->selection.count; i++)
+		batch_expect_fields(t->batch, &t->selection.device[i].event);
+	if (try_lot(t, f) < 0)
+		return -1;
+	if (batch_add_action(t->batch, &t->action, f) == 0)
 		return batch_send(t->batch, f);
 	batch_truncate(t->batch, 0);
-	batch_send(t->batch, &ignored);
 	return t->context->details ? -1 : explain_invalid(t, f);
+}
+
+/* The plan is completed from the history, so it is made again if another writer changes that. */
+int typed_action_record(struct typed_action *t, struct fault *f)
+{
+	t->batch->options.is_planned = true;
+	while (send_plan(t, f) < 0) {
+		if (!(f->about.causes & CAUSE_OVERTAKEN) || typed_action_select(t, f) < 0
+		    || typed_action_plan(t, f) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+const struct planned_event *typed_action_find_main(const struct typed_action *t)
+{
+	const struct plan *p = &t->selection.plan;
+	for (const struct planned_event *one = p->event; one < p->event + p->count; one++) {
+		if (one->is_main)
+			return one;
+	}
+	return nullptr;
 }
 
 void typed_action_clear(struct typed_action *t)
 {
-	action_plan_clear(&t->plan);
-	action_clear(&t->selection);
-	statement_clear(&t->statement);
+	selection_clear(&t->selection);
+	action_clear(&t->action);
 }
 
 /* --- sentences --- */
@@ -278,16 +248,17 @@ static void write_day(const char *label, const char *typed, struct buffer *out)
 				       text));
 }
 
-void typed_action_describe(const struct typed_action *t, unsigned device,
-			   const struct fields *event, struct buffer *out)
+void typed_action_describe(const struct typed_action *t, const struct planned_event *one,
+			   struct buffer *out)
 {
-	const struct form *form = &t->selection.device[device];
-	const struct fields *private = &t->statement.private;
+	const struct form *form = &t->selection.device[one->device];
+	const struct fields *event = &one->fields;
+	const struct fields *private = &t->action.private;
 	const bool french = t->context->french;
 	const char *other = fields_value(event, "recipient");
 	const char *shelf = fields_value(private, ANSWER_SHELF);
 	const char *note = fields_value(private, STATED_NOTE);
-	Trac__Event *e = open_event(t, event);
+	Trac__Event *e = action_try_event(t->batch, event, &(struct fault){ 0 });
 	if (!other)
 		other = fields_value(event, "target");
 	if (e)
@@ -296,7 +267,7 @@ void typed_action_describe(const struct typed_action *t, unsigned device,
 	else
 		write_format(out, "%s", french ? form->kind->label_fr : form->kind->label);
 	unpack_free(e);
-	if (event != &form->event)
+	if (!one->is_main)
 		return;
 	write_day(_(", on"), fields_value(event, "date"), out);
 	write_day(_(", due on"), fields_value(private, ANSWER_DUE), out);

@@ -9,11 +9,9 @@ struct typed_action {
 	struct context *context;
 	const struct arguments *arguments;
 	struct batch *batch;
-	uint8_t id[EVENT_ID_SIZE];
-	struct statement statement;
+	struct action action;
 	struct lot_selection *lot; /* NULL unless the action is for a lot */
 	struct selection selection;
-	struct action_plan plan;
 	bool is_final; /* No further question may be asked. */
 };
 
@@ -24,9 +22,11 @@ int typed_action_select(struct typed_action *t, struct fault *f);
 int typed_action_plan(struct typed_action *t, struct fault *f);
 /* Records the plan, whole or not at all. */
 int typed_action_record(struct typed_action *t, struct fault *f);
-/* Appends what an event of a device means, such as "laptop HP, received from a company". */
-void typed_action_describe(const struct typed_action *t, unsigned device,
-			   const struct fields *event, struct buffer *out);
+/* Appends what a planned event means, such as "laptop HP, received from a company". */
+void typed_action_describe(const struct typed_action *t, const struct planned_event *one,
+			   struct buffer *out);
+/* Returns the main event of the first device, or NULL if there is no device. */
+const struct planned_event *typed_action_find_main(const struct typed_action *t);
 /* Returns the result of hand_over_fne_gaps(), or 0 for another kind of event. */
 unsigned typed_action_fne_gaps(const struct typed_action *t, unsigned device);
 /* Prints what the gaps of a device's main event cost. `reference` is NULL in a dry run. */

@@ -261,12 +261,12 @@ static void offer_confirmation(struct scan *b, struct fields *event, const struc
 }
 
 /* Puts a refused event of a pipe into the review list. */
-static bool set_aside(void *scan, unsigned line, const struct fault *why)
+static bool set_aside(void *scan, const struct fault *why)
 {
 	struct scan *b = scan;
 	struct fault ignored; /* The event then stays pending. */
-	if (!fault_is_refusal(why, &(uint64_t){ 0 }) || b->talk.form.removal.count
-	    || waiting_keep_action(b->c->home, "trac scan", find_pending(&b->talk, line),
+	if (!why->about.codes || b->talk.form.removal.count
+	    || waiting_keep_action(b->c->home, "trac scan", find_pending(&b->talk, why->about.line),
 				   action_now().id, why, &ignored) < 0)
 		return false;
 	form_append_fault(why, &b->out);
@@ -287,13 +287,29 @@ static int reconnect(struct scan *b, struct fault *f)
 	return rc;
 }
 
+/* An act is recorded whole. Otherwise each event is an action of its own, with its line. */
+static int add_pending(struct scan *b, bool is_act, struct fault *f)
+{
+	const struct talk *s = &b->talk;
+	const unsigned removals = s->form.removal.count > 0;
+	int rc = 0;
+	for (unsigned i = 0; i < s->pending_count; i++)
+		batch_expect_fields(&b->batch, &s->pending[i]);
+	for (unsigned i = 0; rc == 0 && i < removals + s->pending_count; i++) {
+		const struct fields *answers = i < removals ? &s->form.removal : &s->pending[i - removals];
+		struct action a = action_from_dialogue(answers, is_act ? 0 : i + 1);
+		a.continues = is_act && i > 0;
+		a.knows_old_disk = is_act;
+		rc = batch_add_action(&b->batch, &a, f);
+	}
+	return rc;
+}
+
 /* Sets *sent to the number of events that are on disk, also after a failure. Each has a fixed id,
  * so sending it twice records it once. `act` may be NULL. */
 static int send_events(struct scan *b, struct activity_commit *act, unsigned *sent, struct fault *f)
 {
 	const struct talk *s = &b->talk;
-	struct answered_events events = { .commune = s->form.commune,
-					  .is_one_action = act != NULL };
 	int rc = reconnect(b, f);
 	const uint64_t before = b->batch.result.acknowledged;
 	b->batch.options.reports_warnings = true;
@@ -303,14 +319,11 @@ static int send_events(struct scan *b, struct activity_commit *act, unsigned *se
 	if (act)
 		activity_commit_begin(act, &b->batch);
 	if (rc == 0)
-		rc = answered_add(&events, (struct answered_event){ 0 }, &s->form.removal, f);
-	for (unsigned i = 0; rc == 0 && i < s->pending_count; i++)
-		rc = answered_add(&events, (struct answered_event){ 0 }, &s->pending[i], f);
-	if (rc == 0)
-		rc = answered_apply(&events, &b->batch, false, f);
+		rc = add_pending(b, act, f) < 0 ? -1 : batch_send(&b->batch, f);
+	batch_truncate(&b->batch, 0);
+	batch_forget(&b->batch);
 	if (act)
 		activity_commit_end(act);
-	answered_clear(&events);
 	*sent = (unsigned)(b->batch.result.acknowledged - before);
 	return rc;
 }
@@ -321,16 +334,16 @@ static int send_act(struct scan *b, unsigned *sent, struct fault *f)
 	struct talk *s = &b->talk;
 	struct form complete = s->form;        /* borrows its contents */
 	complete.event = *s->pending;
-	const struct selection a = { .context = { .home = b->c->home },
+	struct selection a = { .context = { .home = b->c->home },
 				     .count = 1,
 				     .device = &complete };
 	const char *id = fields_value(s->pending, "id");
-	struct action_request said = { .action = action_of_event(s->pending), .answers = s->pending,
-				 .worker = "" };
+	struct action said = action_from_dialogue(s->pending, 0);
 	char action_id[2 * EVENT_ID_SIZE + 1];
 	if (!id || hex_read(said.id, EVENT_ID_SIZE, id) < 0)
 		random_event_id(clock_now_ms(), said.id);
-	struct activity_commit commit = action_prepare_commit(&a, &said, action_id);
+	said.selection = &a;
+	struct activity_commit commit = action_prepare_commit(&said, action_id);
 	const int rc = send_events(b, &commit, sent, f);
 	if (*sent)
 		fields_clear(&b->heap);
@@ -346,7 +359,7 @@ static void send_pending(struct scan *b)
 	const bool is_act = s->pending_count == 1 && s->form.known.ident.count
 			    && action_of_event(s->pending);
 	const int rc = is_act ? send_act(b, &sent, &f) : send_events(b, NULL, &sent, &f);
-	struct fields *refused = find_pending(s, b->batch.result.stopped_at);
+	struct fields *refused = find_pending(s, rc < 0 ? f.about.line : 0);
 	talk_sent(s, sent, rc < 0 ? lang_fault(&f, words) : NULL, &b->out);
 	if (rc < 0)
 		offer_confirmation(b, refused - sent, &b->batch.result.refused);
@@ -414,7 +427,7 @@ static void open_all(struct scan *b)
 	}
 	if (action_select(&b->all, &by, list, count, &f) < 0) {
 		form_append_fault(&f, &b->out);
-		action_clear(&b->all);
+		selection_clear(&b->all);
 		return;
 	}
 	talk_drop_device(&b->talk);
@@ -435,13 +448,13 @@ static void open_all(struct scan *b)
 	if (b->all.count)
 		ask_about_first(b);
 	else
-		action_clear(&b->all);
+		selection_clear(&b->all);
 }
 
 /* Leaves those for which it cannot be, with the reason, and asks the rest of one of the others. */
 static void begin_all(struct scan *b, const struct kind *k, const struct form_now *now)
 {
-	const struct action *act = action_named(k->name);
+	const struct action_type *act = action_named(k->name);
 	struct buffer why;
 	buffer_init(&why, FORM_LINE_MAX);
 	for (unsigned i = 0; i < b->all.count;) {
@@ -466,7 +479,7 @@ static void begin_all(struct scan *b, const struct kind *k, const struct form_no
 	if (!b->all.count) {
 		form_append_line(&b->out, _("This action applies to none of the devices, so nothing "
 					 "was recorded."));
-		action_clear(&b->all);
+		selection_clear(&b->all);
 		return;
 	}
 	struct talk *s = &b->group;
@@ -484,7 +497,7 @@ static void begin_all(struct scan *b, const struct kind *k, const struct form_no
 static void record_all(struct scan *b)
 {
 	const struct talk *s = &b->group;
-	struct action_request said = { .action = action_of_event(s->pending), .worker = "" };
+	struct action said = { FROM_FORM, .type = action_of_event(s->pending) };
 	char *list[LOOKUP_LIST_MAX], name[128], grams[FORM_LINE_MAX + 1];
 	struct fields answers = { 0 };
 	struct form_step q;
@@ -506,7 +519,8 @@ static void record_all(struct scan *b)
 			fields_set(&answers, q.field, form_keep_grams(q.field, value, grams), &f);
 	}
 	random_event_id(clock_now_ms(), said.id);
-	said.answers = &answers;
+	said.fields = answers;
+	said.selection = &a;
 	int rc = action_select(&a, &b->all.context, list, b->all.count, &f);
 	if (rc == 0)
 		rc = fields_copy(&a.always, &b->always, &f);
@@ -519,7 +533,7 @@ static void record_all(struct scan *b)
 			rc = fields_set(&a.always, told[i], value, &f);
 	}
 	if (rc == 0)
-		rc = action_record(&a, &said, &f);
+		rc = selection_submit(&said, false, &f);
 	if (rc < 0) {
 		write_format(&b->out, "%s", text_end(&a.notes));
 		form_append_fault(&f, &b->out);
@@ -527,9 +541,9 @@ static void record_all(struct scan *b)
 	} else {
 		say_recorded(b, a.count);
 		fields_clear(&b->heap);
-		action_clear(&b->all);
+		selection_clear(&b->all);
 	}
-	action_clear(&a);
+	selection_clear(&a);
 	fields_clear(&answers);
 }
 
@@ -549,7 +563,7 @@ static enum talk_act line_all(struct scan *b, const char *line, bool is_known_de
 	if (act == TALK_SEND)
 		record_all(b);
 	else if (act != TALK_ASK || s->want == WANT_DEVICE)
-		action_clear(&b->all);
+		selection_clear(&b->all);
 	return act == TALK_LOOKUP ? talk_identifier(&b->talk, typed, &b->out) : TALK_ASK;
 }
 
@@ -752,7 +766,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 					       "decide about them", b->refusals);
 	talk_clear(&b->talk);
 	talk_clear(&b->group);
-	action_clear(&b->all);
+	selection_clear(&b->all);
 	fields_clear(&b->heap);
 	fields_clear(&b->always);
 	batch_close(&b->batch);

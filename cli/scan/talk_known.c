@@ -260,7 +260,7 @@ void talk_confirm(struct fields *event, const struct warnings *w)
 {
 	const char *earlier = fields_value(event, FIELD_CONFIRM);
 	struct buffer codes = { .max = FORM_TEXT_MAX };
-	warnings_write_codes(w, &codes);
+	warnings_write_set(warnings_set(w), &codes);
 	if (codes.used && earlier)
 		write_format(&codes, ",%s", earlier);
 	if (codes.used)

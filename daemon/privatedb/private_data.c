@@ -1,4 +1,4 @@
-/* Stores the placement, the note and the household's commune that come with a new event, and keeps
+/* Stores the placement, the notes and the household's commune that come with a new event, and keeps
  * placements in step with later events. */
 #include <stdio.h>
 #include <string.h>
@@ -44,16 +44,20 @@ static int store_note(struct private_db *db, const Trac__DeviceNote *sent, struc
 	if (!is_text(sent->day, sizeof "2027-01-15" - 1) || !is_text(sent->device, TEXT_MAX)
 	    || !is_text(sent->text, NOTE_TEXT_MAX))
 		return refuse(f);
-	return notes_add(db, &(struct note_row){ 0, sent->day, sent->device, sent->text }, f);
+	const struct note_row row = { 0, sent->day, sent->device, sent->text };
+	return sent->is_imported ? notes_import(db, row, f) : notes_add(db, &row, f);
 }
 
 int private_data_store(struct private_db *db, const uint8_t event[EVENT_ID_SIZE],
 		       const Trac__PrivateData *data, struct fault *f)
 {
 	const char *commune = data->household_commune;
-	if ((data->placement && store_placement(db, event, data->placement, f) < 0)
-	    || (data->note && store_note(db, data->note, f) < 0))
+	if (data->placement && store_placement(db, event, data->placement, f) < 0)
 		return -1;
+	for (size_t i = 0; i < data->n_note; i++) {
+		if (store_note(db, data->note[i], f) < 0)
+			return -1;
+	}
 	if (!commune)
 		return 0;
 	return is_text(commune, TEXT_MAX) ? requests_set_commune(db, event, commune, f) : refuse(f);
@@ -62,7 +66,7 @@ int private_data_store(struct private_db *db, const uint8_t event[EVENT_ID_SIZE]
 int privatedb_add_data(struct privatedb *self, const Trac__PrivateData *data, struct fault *f)
 {
 	struct buffer packed = { .max = ENTRY_SIZE_MAX };
-	if (!data->placement && !data->note && !data->household_commune)
+	if (!data->placement && !data->n_note && !data->household_commune)
 		return 0;
 	struct private_db *db = privatedb_write(self, f);
 	if (!db || private_data_store(db, self->event.id, data, f) < 0)
@@ -71,6 +75,18 @@ int privatedb_add_data(struct privatedb *self, const Trac__PrivateData *data, st
 	const int rc = unsaved_stage_secret(self, TAG_PRIVATE_DATA, &packed, f);
 	buffer_clear(&packed);
 	return rc;
+}
+
+int privatedb_import_notes(struct privatedb *self, const Trac__PrivateData *data, struct fault *f)
+{
+	for (size_t i = 0; i < data->n_note; i++) {
+		if (!data->note[i]->is_imported)
+			continue;
+		struct private_db *db = privatedb_write(self, f);
+		if (!db || store_note(db, data->note[i], f) < 0)
+			return -1;
+	}
+	return 0;
 }
 
 /* A correction needs the database only if it changes a placement. A replacement without a placement

@@ -42,6 +42,7 @@ struct record {
  * A part never ends inside an action. */
 struct recorder_part {
 	unsigned first, count, recipients;
+	uint64_t checked_size; /* that of the request, or the size after the previous part */
 };
 
 /* --- recorder.c --- */

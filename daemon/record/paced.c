@@ -21,6 +21,7 @@ struct paced {
 	struct call *call;
 	struct job next; /* The loop reads its sockets before it runs this. */
 	unsigned scale;  /* of the next part */
+	uint64_t checked_size;
 	int64_t part_began_ms;
 	bool has_committed;  /* The commit before the next part is done. */
 	struct recorded all; /* of the parts so far */
@@ -34,6 +35,10 @@ static void on_part(void *ctx, const struct recorded *part)
 	p->all.count += part->count;
 	p->all.repeated += part->repeated;
 	p->all.refusal = part->refusal;
+	p->all.log_size = part->log_size;
+	/* A part without a new event is accepted even if it is overtaken. */
+	if (part->repeated < part->count)
+		p->checked_size = part->log_size;
 	p->scale = clock_mono_ms() - p->part_began_ms > SLOW_PART_MS ? p->scale * SLOW_FACTOR : 1;
 	if (!part->refusal && p->all.count < p->call->request->append->n_event) {
 		job_schedule(&p->next, 0);
@@ -64,6 +69,7 @@ static void on_next(void *ctx)
 		.first = p->all.count,
 		.count = left < p->scale * PART_EVENTS ? left : p->scale * PART_EVENTS,
 		.recipients = p->scale * PART_RECIPIENTS,
+		.checked_size = p->checked_size,
 	};
 	recorder_add_part(p->record, p->call->request->append, part, on_part, p);
 }
@@ -81,6 +87,7 @@ void record_start_paced(struct record *self, struct call *c)
 	static const struct call_work type = { .destroy = paced_destroy };
 	struct paced *p = malloc(sizeof *p);
 	*p = (struct paced){ .record = self, .call = c, .scale = 1, .all.index = p->index };
+	p->checked_size = c->request->append->checked_size;
 	job_init(&p->next, self->runtime, "record a part of an import", on_next, p);
 	job_schedule(&p->next, 0);
 	call_defer(c, &type, p);

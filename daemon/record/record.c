@@ -134,6 +134,8 @@ void record_write_reply(const struct recorded *r, struct buffer *b)
 	if (r->refusal) {
 		reply_fill_refusal(r->refusal, &refusal);
 		reply.refusal = &refusal;
+		body.has_overtaken_size = r->refusal->about.causes & CAUSE_OVERTAKEN;
+		body.overtaken_size = r->log_size;
 	}
 	reply_write(&reply, b);
 }

@@ -8,6 +8,8 @@
  * - A request is answered only after its events are durable.
  * - An id is recorded once. A retry gets the position of the first event, and another event with
  *   the same id is refused.
+ * - No client waits for another. An event is refused if an entry that its client has not seen
+ *   concerns it, and the client then checks it again.
  * - While the clock is known to be wrong, no event takes its date from it.
  *
  * Threads: only the event loop may call these functions.
@@ -46,6 +48,7 @@ struct recorded {
 	unsigned count;        /* So many events were accepted, from the start of the request. */
 	const uint64_t *index; /* These are their positions, borrowed for the call. */
 	unsigned repeated;     /* The log already had so many of them. */
+	uint64_t log_size;     /* It includes them, but no event of a later request. */
 	const struct fault *refusal; /* This is why the next event was refused, or NULL. */
 };
 typedef void recorder_done(void *ctx, const struct recorded *r);

@@ -15,11 +15,13 @@
 #include "proto/event/keys.h"
 #include "proto/wire/unpack.h"
 #include "store/private/texts.h"
+#include "store/private/topics.h"
 
 struct request {
 	recorder_done *done; /* NULL: cancelled */
 	void *ctx;
 	unsigned first, count; /* its accepted events, in item of the recorder */
+	uint64_t log_size;     /* with those events */
 	bool refused;
 	struct fault refusal;
 };
@@ -43,6 +45,7 @@ struct recorder {
 	int64_t recorded_ms;    /* This is the time of the last new one. */
 	struct job flush;
 	struct buffer keys; /* of all events, for the index */
+	struct recent recent;
 	unsigned request_count;
 	struct request request[CONTROL_CLIENTS_MAX];
 };
@@ -84,6 +87,7 @@ void recorder_destroy(struct record *self)
 	buffer_clear(&r->bytes);
 	buffer_clear(&r->keys);
 	hashtable_clear(&r->by_id);
+	recent_clear(&r->recent);
 	free(r);
 	self->recorder = NULL;
 }
@@ -147,7 +151,15 @@ struct moment {
 	int64_t now_ms;
 	bool wrong; /* the clock is not plausible; why has the reason */
 	struct fault why;
+	bool is_overtaken; /* The events were checked against a log that has changed for them. */
 };
+
+/* Returns the index that the next new event will get. */
+static uint64_t next_index(const struct record *self)
+{
+	const struct own_log *own = self->own;
+	return own->size + (own->holding_log ? own->holding_size : 0) + self->recorder->fresh;
+}
 
 /* The field "salt" of an event: its tag and size, the level of this node, and random bytes.
  * Appended, it is a part of the message, whose other bytes stay as they came. */
@@ -176,23 +188,34 @@ static int add_salt(struct recorder *r, struct item *it, struct fault *f)
 	return 0;
 }
 
-/* Leaves in the event what may leave the workshop. With nothing to take out, its bytes stay as they
- * came. */
+/* Leaves in the event what may leave the workshop, and writes its keys. With nothing to take out,
+ * its bytes stay as they came. */
 static int take_out(struct record *self, struct txn *reader, struct item *it, Trac__Event *e,
 		    bool no_names, struct fault *f)
 {
-	struct buffer *b = &self->recorder->bytes;
+	struct recorder *r = self->recorder;
 	bool changed;
+	event_keys_write(e, &r->keys);
+	recent_add(&r->recent, it->index, e,
+		   (struct span){ r->keys.data + it->keys, r->keys.used - it->keys });
 	const int recipients = prepare_event(self, reader, e, no_names, &changed, f);
 	if (recipients < 0)
 		return -1;
-	self->recorder->recipients += (unsigned)recipients;
+	r->recipients += (unsigned)recipients;
 	if (changed) {
-		b->used = it->offset;
-		pack(e, b);
-		it->size = b->used - it->offset;
+		r->bytes.used = it->offset;
+		pack(e, &r->bytes);
+		it->size = r->bytes.used - it->offset;
+		r->keys.used = it->keys;
+		event_keys_write(e, &r->keys);
 	}
 	return 0;
+}
+
+static int refuse_overtaken(struct fault *f)
+{
+	fault_set(f, FAULT_BUSY, "the log has changed since these events were checked");
+	return fault_add_cause(f, CAUSE_OVERTAKEN);
 }
 
 static int take_event(struct record *self, struct txn *reader, unsigned position, Trac__Event *e,
@@ -208,6 +231,9 @@ static int take_event(struct record *self, struct txn *reader, unsigned position
 	write_bytes(&r->bytes, bytes.data, bytes.size);
 	/* Recorded events are answered even if the clock has become wrong since. */
 	if (!find_item(self, it, it->id, reader)) {
+		if (at->is_overtaken)
+			return refuse_overtaken(f);
+		it->index = next_index(self);
 		/* a date that a person gave stands for itself */
 		if (at->wrong && clock_dated(e))
 			return fault_take(f, at->why.code, at->why.text, at->why.parts);
@@ -218,12 +244,12 @@ static int take_event(struct record *self, struct txn *reader, unsigned position
 		    || take_out(self, reader, it, e, a->no_names, f) < 0
 		    || corrections_check(self, reader, e, f) < 0 || add_salt(r, it, f) < 0)
 			return -1;
-		it->index = self->own->size + (self->own->holding_log ? self->own->holding_size : 0)
-			    + r->fresh;
-		event_keys_write(e, &r->keys);
 		r->recorded_ms = e->recorded_ms;
 		r->has_announcement |= agreement_is_announced(e);
-	} else if (given && check_retry(self, reader, it, e, given, f) < 0) {
+	} else if ((given && check_retry(self, reader, it, e, given, f) < 0)
+		   || (a->n_private_data
+		       && privatedb_import_notes(self->privatedb, a->private_data[position], f)
+				  < 0)) {
 		return -1;
 	}
 	if (buffer_check(r->keys.failed ? &r->keys : &r->bytes, FAULT_WORDS("the list"), f) < 0)
@@ -280,7 +306,8 @@ static int take_action(struct record *self, struct txn *reader, unsigned *positi
 void record_add(struct record *self, const Trac__AppendRequest *a, unsigned first, unsigned count,
 		recorder_done *done, void *ctx)
 {
-	recorder_add_part(self, a, (struct recorder_part){ first, count, count }, done, ctx);
+	const struct recorder_part whole = { first, count, count, a->checked_size };
+	recorder_add_part(self, a, whole, done, ctx);
 }
 
 static int prepare_batch(struct record *self, struct fault *f)
@@ -319,6 +346,9 @@ void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct
 	q = &r->request[r->request_count++];
 	*q = (struct request){ .done = done, .ctx = ctx, .first = r->count };
 	at.wrong = clock_watch_check(self, &at.why) < 0;
+	recent_seek(&r->recent, next_index(self));
+	at.is_overtaken = a->has_checked_size
+			  && recent_has_topic(&r->recent, part.checked_size, a->topic, a->n_topic);
 	reader = ready ? txn_begin(self->store, false, &f) : NULL;
 	const bool has_begun = reader != NULL;
 	q->refused = !has_begun;
@@ -330,6 +360,7 @@ void recorder_add_part(struct record *self, const Trac__AppendRequest *a, struct
 	privatedb_release(self->privatedb);
 	txn_abort(reader);
 	q->count = r->count - q->first;
+	q->log_size = next_index(self);
 	if (q->refused)
 		ledger_explain_full(self->ledger, &f);
 	if (q->refused && has_begun && a->n_event > 1)
@@ -375,6 +406,7 @@ static void answer(struct record *self, struct request *q, const struct fault *f
 		out.refusal = failure;
 	} else {
 		out.count = q->count;
+		out.log_size = q->log_size;
 		out.refusal = q->refused ? &q->refusal : NULL;
 		for (unsigned i = 0; i < q->count; i++) {
 			index[i] = r->item[q->first + i].index;

@@ -46,11 +46,31 @@ static const char *as_it_is(const char *text, const char *field)
 	return text;
 }
 
-static void fault_store(struct fault *f, enum fault_code code, const char *parts)
+static const char *last_piece(const struct fault *f)
+{
+	const char *next = strrchr(f->parts, TEMPLATE_NEXT);
+	return next ? next + 1 : f->parts;
+}
+
+static void store_message(struct fault *f, const char *parts)
 {
 	if (f->parts != parts)
 		snprintf(f->parts, sizeof f->parts, "%s", parts);
 	template_fill(f->parts, as_it_is, ": ", f->text, sizeof f->text);
+}
+
+static void reset_refusal(struct fault *f)
+{
+	const unsigned number = template_marked(last_piece(f));
+	f->about = (struct refusal){};
+	if (number && !template_argument(last_piece(f), number, f->about.field, FAULT_FIELD_SIZE))
+		*f->about.field = '\0';
+}
+
+static void fault_store(struct fault *f, enum fault_code code, const char *parts)
+{
+	store_message(f, parts);
+	reset_refusal(f);
 	f->code = code;
 }
 
@@ -88,6 +108,18 @@ int fault_words(struct fault *f, enum fault_code code, const char *words)
 	return -1;
 }
 
+int fault_add_cause(struct fault *f, enum fault_cause cause)
+{
+	f->about.causes |= cause;
+	return -1;
+}
+
+int fault_set_field(struct fault *f, const char *field)
+{
+	snprintf(f->about.field, sizeof f->about.field, "%s", field);
+	return -1;
+}
+
 int fault_prefix(struct fault *f, const char *fmt, ...)
 {
 	char parts[FAULT_PARTS_MAX], whole[2 * FAULT_PARTS_MAX];
@@ -98,7 +130,7 @@ int fault_prefix(struct fault *f, const char *fmt, ...)
 	va_end(args);
 	snprintf(whole, sizeof whole, "%s%c%s", parts, TEMPLATE_NEXT, f->parts);
 	if (strlen(whole) < FAULT_PARTS_MAX) {
-		fault_store(f, f->code, whole);
+		store_message(f, whole);
 		return -1;
 	}
 	template_fill(whole, as_it_is, ": ", f->text, sizeof f->text);
@@ -114,13 +146,7 @@ void fault_unprefix(struct fault *f, const char *template)
 	if (!next || strncmp(f->parts, template, size) || f->parts[size] != TEMPLATE_ARGUMENT)
 		return;
 	snprintf(parts, sizeof parts, "%s", next + 1);
-	fault_store(f, f->code, parts);
-}
-
-static const char *last_piece(const struct fault *f)
-{
-	const char *next = strrchr(f->parts, TEMPLATE_NEXT);
-	return next ? next + 1 : f->parts;
+	store_message(f, parts);
 }
 
 bool fault_is(const struct fault *f, const char *template)
@@ -136,12 +162,6 @@ bool fault_argument(const struct fault *f, unsigned number, char *out, size_t ro
 	return template_argument(last_piece(f), number, out, room);
 }
 
-bool fault_field(const struct fault *f, char *out, size_t room)
-{
-	const unsigned number = template_marked(last_piece(f));
-	return number > 0 && template_argument(last_piece(f), number, out, room);
-}
-
 int fault_take(struct fault *f, unsigned code, const char *text, const char *parts)
 {
 	bool known = code > FAULT_NONE && code < FAULT_COUNT;
@@ -151,6 +171,7 @@ int fault_take(struct fault *f, unsigned code, const char *text, const char *par
 	fault_store(f, known ? (enum fault_code)code : FAULT_BUG, quoted);
 	if (parts && strlen(parts) < FAULT_PARTS_MAX)
 		snprintf(f->parts, sizeof f->parts, "%s", parts);
+	reset_refusal(f);
 	return -1;
 }
 

@@ -14,6 +14,8 @@
 #ifndef TRAC_BASE_FAULT_H
 #define TRAC_BASE_FAULT_H
 
+#include <stdint.h>
+
 #include "proto/base/template.h"
 
 #define FAULT_TEXT_MAX 512
@@ -47,8 +49,36 @@ enum fault_code {
 	FAULT_COUNT
 };
 
+#define FAULT_FIELD_SIZE 64
+
+/* The causes on which a program acts. The review list stores these values. */
+enum fault_cause {
+	CAUSE_TOO_OLD = 1,         /* The date is before the first one that can be recorded. */
+	CAUSE_SEVERAL_SERIALS = 2, /* One cell names several devices. */
+	CAUSE_OTHER_TAG = 4,       /* The serial number is known with another inventory number. */
+	CAUSE_OPEN_REMARK = 8,     /* A report has a remark that nobody has judged. */
+	CAUSE_ONLY_REMARK = 16,    /* Nothing else prevents its wipe from being recorded. */
+	CAUSE_WHOSE_DISK = 32,     /* A wiped disk may belong to another device. */
+	CAUSE_WIPE_ORDER = 64,     /* The order of a failed and a successful wipe is unknown. */
+	CAUSE_OVERTAKEN = 128,     /* Another writer has changed what the action depends on. */
+	CAUSE_EMPTY_RESULT = 256,  /* The source has a place for the result, and leaves it empty. */
+	CAUSE_FAILED_WIPE = 512,   /* The wipe that cannot be recorded has failed. */
+	CAUSE_AWAITS_LOG = 1024,   /* A PDF certificate waits for the log of its wipe. */
+	CAUSE_UNDONE = 2048,       /* The event of an accepted item was undone. */
+};
+
+/* What a program needs to know about a fault, so that it never reads the message. A new message
+ * resets it, and a prefix keeps it. */
+struct refusal {
+	unsigned line;                /* of the refused action in its input, or 0 */
+	char field[FAULT_FIELD_SIZE]; /* by default, the first name that the message marks; or "" */
+	uint64_t codes;               /* the rules that refuse the action, as bits of enum warning */
+	unsigned causes;              /* bits of enum fault_cause */
+};
+
 struct fault {
 	enum fault_code code;
+	struct refusal about;
 	char text[FAULT_TEXT_MAX];
 	char parts[FAULT_PARTS_MAX];      /* of text: template.h */
 };
@@ -59,6 +89,10 @@ int fault_set(struct fault *f, enum fault_code code, const char *fmt, ...)
 
 /* The same with a text from a table, which is marked there with FAULT_WORDS(). */
 int fault_words(struct fault *f, enum fault_code code, const char *words);
+
+/* These complete a fault that has its message, and return -1. */
+int fault_add_cause(struct fault *f, enum fault_cause cause);
+int fault_set_field(struct fault *f, const char *field);
 
 /* Puts "PREFIX: " before the message. Returns -1. */
 int fault_prefix(struct fault *f, const char *fmt, ...)
@@ -71,13 +105,11 @@ void fault_unprefix(struct fault *f, const char *template);
  * What code asks of a refusal, so that it never searches a sentence: the last piece counts, behind
  * all prefixes. A refusal that is asked about has a name, which is its template:
  *
- *	const char cell_several[] = FAULT_WORDS("two serials in one cell, \"%s\": ...");
+ *	const char event_id_reused[] = FAULT_WORDS("the id %s belongs to another event");
  */
 bool fault_is(const struct fault *f, const char *template);
 /* Copies the argument of that number, from 1 on. false: there is none, or it does not fit. */
 bool fault_argument(const struct fault *f, unsigned number, char *out, size_t room);
-/* Copies the name of the field that the refusal is about. false: it names none. */
-bool fault_field(const struct fault *f, char *out, size_t room);
 
 /* Sets a fault that another process reported. An unknown code becomes BUG. Returns -1. */
 int fault_copy(struct fault *f, unsigned code, const char *text);

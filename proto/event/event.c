@@ -9,7 +9,7 @@
 #include "proto/wire/unpack.h"
 #include "proto/wire/value.h"
 
-const char event_too_old[] = FAULT_WORDS("%1s is %s, but events before 2020 cannot be recorded. If "
+static const char event_too_old[] = FAULT_WORDS("%1s is %s, but events before 2020 cannot be recorded. If "
 					 "the date is right, skip this event. Otherwise, correct "
 					 "the year or this machine's clock");
 const char event_needs_device[] = FAULT_WORDS("%1s needs a device: give its serial, imei, uuid, label or "
@@ -51,8 +51,10 @@ static int check_moment(const char *name, int64_t ms, int64_t now_ms, int zone, 
 		return 0;
 	civil_format(ms, zone, text);
 	civil_format(now_ms, zone, now);
-	if (early)
-		return fault_set(f, FAULT_INPUT, event_too_old, name, text);
+	if (early) {
+		fault_set(f, FAULT_INPUT, event_too_old, name, text);
+		return fault_add_cause(f, CAUSE_TOO_OLD);
+	}
 	return fault_set(f, FAULT_INPUT, "%1s is %s, which is in the future (the clock here shows "
 			 "%s): give the date on which it happened", name, text, now);
 }
@@ -143,8 +145,10 @@ static int check_identifier(const Trac__Identifier *i, const char *where, struct
 
 static int check_device(const Trac__Event *e, const struct kind *k, struct fault *f)
 {
-	if (k->needs_device && e->n_device == 0 && !event_disk_recipient(e))
-		return fault_set(f, FAULT_INPUT, event_needs_device, k->name);
+	if (k->needs_device && e->n_device == 0 && !event_disk_recipient(e)) {
+		fault_set(f, FAULT_INPUT, event_needs_device, k->name);
+		return fault_set_field(f, "serial");
+	}
 	if (e->n_device > EVENT_IDENTIFIERS_MAX)
 		return fault_set(f, FAULT_INPUT, "the device has %zu identifiers: at most %d fit "
 						 "into one event",

@@ -45,7 +45,7 @@ static inline bool mode_is_lent(Trac__Mode mode)
 }
 
 /* Refusals that are asked about: fault_is(). */
-extern const char event_too_old[], event_needs_device[], event_missing_because[];
+extern const char event_needs_device[], event_missing_because[];
 /* Returns true if event_checked() failed for lack of a field, and writes its path, such as
  * "received.origin". The path is "device" if an identifier is missing. */
 bool event_missing_field(const struct fault *f, char *out, size_t room);

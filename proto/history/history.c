@@ -15,6 +15,7 @@
 
 struct history_memory {
 	struct arena *arena; /* holds this struct and the names of authors */
+	unsigned shares;     /* the copies from history_share() that are not cleared yet */
 	unsigned input_capacity, owned_count, owned_capacity;
 	Trac__Event **owned;
 };
@@ -289,9 +290,21 @@ void history_own(struct history *h, Trac__Event *e)
 	m->owned[m->owned_count++] = e;
 }
 
+struct history history_share(const struct history *h)
+{
+	if (h->memory)
+		h->memory->shares++;
+	return *h;
+}
+
 void history_clear(struct history *h)
 {
 	struct history_memory *m = h->memory;
+	if (m && m->shares) {
+		m->shares--;
+		*h = (struct history){ 0 };
+		return;
+	}
 	clear_results(h);
 	free(h->input);
 	*h = (struct history){ 0 };

@@ -341,6 +341,9 @@ void history_own(struct history *h, Trac__Event *e);
 void history_compute(struct history *h);
 /* Computes the history again, as it was just before that input. Corrections and links remain. */
 void history_rewind(struct history *h, const struct life_input *first);
+/* Returns a copy that has the same memory. Neither may be changed, and the last to be cleared frees
+ * that memory. */
+struct history history_share(const struct history *h);
 void history_clear(struct history *h);
 /* Chooses the version of each device that this member has held last, or else the first version,
  * which is the default. Returns true if a device has several versions. */

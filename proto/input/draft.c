@@ -124,9 +124,11 @@ static int refuse_field(const struct draft *d, const char *name, struct fault *f
 {
 	char known[300] = "", near[FIELD_NAME_SIZE];
 	size_t used = 0;
-	if (field_near(d->kind, name, near))
-		return fault_set(f, FAULT_INPUT, draft_mistyped_field, d->kind->name,
-				 quote_text(name).text, near, d->kind->name);
+	if (field_near(d->kind, name, near)) {
+		fault_set(f, FAULT_INPUT, draft_mistyped_field, d->kind->name, quote_text(name).text,
+			  near, d->kind->name);
+		return fault_set_field(f, name);
+	}
 	for (const struct field_rule *r = d->kind->field; r->name; r++) {
 		size_t size = strlen(r->name);
 		if (used + size + 3 > sizeof known)
@@ -134,8 +136,8 @@ static int refuse_field(const struct draft *d, const char *name, struct fault *f
 		used += (size_t)snprintf(known + used, sizeof known - used, "%s %s",
 					 used ? "," : "", r->name);
 	}
-	return fault_set(f, FAULT_INPUT, draft_unknown_field, d->kind->name, quote_text(name).text,
-			 known);
+	fault_set(f, FAULT_INPUT, draft_unknown_field, d->kind->name, quote_text(name).text, known);
+	return fault_set_field(f, name);
 }
 
 /* Takes a label, as "type" for device_type, that was read before the kind was known. */

@@ -18,7 +18,7 @@
 #define INDEXED_MIN 2
 /* Of a person's code, "p-482193". */
 #define CODE_DIGITS 6
-#define COLUMNS_MAX 9
+#define COLUMNS_MAX 10
 #define SQL_SIZE 1024
 
 /* The places of the database where a name can be, apart from the encrypted recipients. The triggers
@@ -50,7 +50,7 @@ static const struct source {
 	[MENTION_SAVED_ANSWER] = { "saved_answers", { "value" }, "''", .about = "''" },
 	[MENTION_REVIEW_ITEM] = { "review_items",
 				  { "row_json", "what", "file", "why", "what_parts", "why_parts",
-				    "likely", "reason" },
+				    "likely", "reason", "field" },
 				  "''",
 				  .about = "file" },
 	[MENTION_PLACEMENT] = { "placements",

@@ -1,6 +1,8 @@
 /* Queries and changes the table of notes. */
 #include "store/private/notes.h"
 
+#include <string.h>
+
 #include "store/private/removals.h"
 
 int notes_select(struct private_db *db, const char *device, note_visit *visit, void *ctx,
@@ -27,6 +29,24 @@ int notes_add(struct private_db *db, const struct note_row *row, struct fault *f
 			SQL_ARGS(sql_text(row->day), sql_text(row->device), sql_text(row->text)),
 			f);
 	return rc < 0 ? -1 : 0;
+}
+
+/* An erasure overwrites a name with x. The rest of the note shows that a text is its original. */
+static int find_erased_form(void *note, const struct note_row *row, struct fault *)
+{
+	const char **text = (const char **)note, *erased = strstr(row->text, "xxx");
+	const char *last = strrchr(row->text, ' ');
+	if (*text && erased && !strncmp(*text, row->text, (size_t)(erased - row->text))
+	    && (!last || strstr(last, "xx") || strstr(*text, last)))
+		*text = NULL;
+	return 0;
+}
+
+int notes_import(struct private_db *db, struct note_row row, struct fault *f)
+{
+	if (notes_select(db, row.device, find_erased_form, (void *)&row.text, f) < 0)
+		return -1;
+	return row.text ? notes_add(db, &row, f) : 0;
 }
 
 int notes_remove(struct private_db *db, const char *device, const char *text, struct fault *f)

@@ -20,6 +20,8 @@ int notes_select(struct private_db *db, const char *device, note_visit *visit, v
 
 /* Adds a note, unless the device has one with the same text. */
 int notes_add(struct private_db *db, const struct note_row *row, struct fault *f);
+/* The same for a note from a list, which must not bring back a name that was erased from it. */
+int notes_import(struct private_db *db, struct note_row row, struct fault *f);
 int notes_remove(struct private_db *db, const char *device, const char *text, struct fault *f);
 int notes_move(struct private_db *db, const char *from, const char *to, struct fault *f);
 

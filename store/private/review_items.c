@@ -7,8 +7,7 @@
 
 #define COLUMNS \
 	"state, sha256, kept, line, time_ms, file, format, what, why, what_parts, why_parts, " \
-	"likely, reason, event, row_json"
-#define VALUES "?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16"
+	"likely, reason, event, row_json, codes, field, causes"
 
 static struct hash column_hash(const struct sql_rows *r, int column)
 {
@@ -47,6 +46,9 @@ int review_items_select(struct private_db *db, review_visit *visit, void *ctx, s
 			.reason = column_text_or_null(&r, 13),
 			.event = column_text_or_null(&r, 14),
 			.row_json = column_text_or_null(&r, 15),
+			.codes = sql_column_text(&r, 16),
+			.field = sql_column_text(&r, 17),
+			.causes = sql_column_int(&r, 18),
 		};
 		rc = visit(ctx, &row, f);
 	}
@@ -60,19 +62,64 @@ int64_t review_items_last(struct private_db *db, struct fault *f)
 	return sql_number(db, sql, NULL, &last, f) < 0 ? -1 : last;
 }
 
-int review_items_store(struct private_db *db, const struct review_row *row, struct fault *f)
+int review_items_have_state(struct private_db *db, int64_t number, const char *state,
+			    struct fault *f)
+{
+	int64_t ignored;
+	return sql_number(db, "SELECT 1 FROM review_items WHERE number = ? AND state = ?",
+			  SQL_ARGS(sql_int(number), sql_text(state)), &ignored, f);
+}
+
+int review_items_add(struct private_db *db, const struct review_row *row, struct fault *f)
 {
 	const int rc = sql_run(
 		db,
-		"INSERT INTO review_items (number, " COLUMNS ") VALUES (?1, " VALUES ") "
-		"ON CONFLICT (number) DO UPDATE SET (" COLUMNS ") = (" VALUES ")",
+		"INSERT INTO review_items (number, " COLUMNS
+		") SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8,"
+		" ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ifnull(?17, ''), ifnull(?18, ''), ?19"
+		" WHERE NOT EXISTS (SELECT 1 FROM review_items"
+		" WHERE number = ?1 OR (sha256 = ?3 AND line = ?5))",
 		SQL_ARGS(sql_int(row->number), sql_text(row->state),
 			 sql_blob(row->sha256.b, HASH_SIZE), sql_blob(row->kept.b, HASH_SIZE),
 			 sql_int(row->line), sql_int(row->ms), sql_text(row->file),
 			 sql_text(row->format), sql_text(row->what), sql_text(row->why),
 			 sql_text(row->what_parts), sql_text(row->why_parts), sql_text(row->likely),
-			 sql_text(row->reason), sql_text(row->event), sql_text(row->row_json)),
+			 sql_text(row->reason), sql_text(row->event), sql_text(row->row_json),
+			 sql_text(row->codes), sql_text(row->field), sql_int(row->causes)),
 		f);
+	return rc < 0 ? -1 : 0;
+}
+
+/* A name may have been erased from the stored row since it was read. */
+static int update_reason(struct private_db *db, const struct review_row *row, const char *former,
+			 struct fault *f)
+{
+	return sql_run(
+		db,
+		"UPDATE review_items SET (file, format, what, why, what_parts, why_parts, likely,"
+		" codes, field, causes) = (?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12),"
+		" row_json = iif(?13 IS NULL, NULL, ifnull(row_json, ?13))"
+		" WHERE number = ?1 AND state = ?2",
+		SQL_ARGS(sql_int(row->number), sql_text(former), sql_text(row->file),
+			 sql_text(row->format), sql_text(row->what), sql_text(row->why),
+			 sql_text(row->what_parts), sql_text(row->why_parts), sql_text(row->likely),
+			 sql_text(row->codes), sql_text(row->field), sql_int(row->causes),
+			 sql_text(row->row_json)),
+		f);
+}
+
+int review_items_update(struct private_db *db, const struct review_row *row, const char *former,
+			bool has_new_reason, struct fault *f)
+{
+	if (has_new_reason && update_reason(db, row, former, f) < 0)
+		return -1;
+	const int rc = sql_run(db,
+			       "UPDATE review_items SET (state, reason, event) = (?3, ?4, ?5)"
+			       " WHERE number = ?1 AND (state = ?2 OR ?3 = 'accepted')",
+			       SQL_ARGS(sql_int(row->number), sql_text(former),
+					sql_text(row->state), sql_text(row->reason),
+					sql_text(row->event)),
+			       f);
 	return rc < 0 ? -1 : 0;
 }
 

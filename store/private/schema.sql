@@ -330,8 +330,13 @@ CREATE TABLE review_items (
 	likely     TEXT,
 	reason     TEXT,
 	event      TEXT,
-	row_json   TEXT
+	row_json   TEXT,
+	-- the data of the reason: struct refusal in proto/base/fault.h
+	codes      TEXT NOT NULL DEFAULT '',
+	field      TEXT NOT NULL DEFAULT '',
+	causes     INTEGER NOT NULL DEFAULT 0
 );
+CREATE INDEX review_items_by_file ON review_items (sha256, line);
 
 -- Reports that benches have delivered (inbox_reports.h). An erasure reads them whole, so they have
 -- no words in name_word.
@@ -505,21 +510,21 @@ END;
 CREATE TRIGGER review_items_added AFTER INSERT ON review_items BEGIN
 	INSERT INTO name_word_change VALUES (1, 9, new.rowid, name_words(9, new.row_json,
 		new.what, new.file, new.why, new.what_parts, new.why_parts, new.likely,
-		new.reason));
+		new.reason, new.field));
 END;
 CREATE TRIGGER review_items_removed AFTER DELETE ON review_items BEGIN
 	INSERT INTO name_word_change VALUES (0, 9, old.rowid, name_words(9, old.row_json,
 		old.what, old.file, old.why, old.what_parts, old.why_parts, old.likely,
-		old.reason));
+		old.reason, old.field));
 END;
 CREATE TRIGGER review_items_changed AFTER UPDATE OF row_json, what, file, why, what_parts,
-	why_parts, likely, reason ON review_items BEGIN
+	why_parts, likely, reason, field ON review_items BEGIN
 	INSERT INTO name_word_change VALUES (0, 9, old.rowid, name_words(9, old.row_json,
 		old.what, old.file, old.why, old.what_parts, old.why_parts, old.likely,
-		old.reason));
+		old.reason, old.field));
 	INSERT INTO name_word_change VALUES (1, 9, new.rowid, name_words(9, new.row_json,
 		new.what, new.file, new.why, new.what_parts, new.why_parts, new.likely,
-		new.reason));
+		new.reason, new.field));
 END;
 
 CREATE TRIGGER placements_added AFTER INSERT ON placements BEGIN

@@ -18,6 +18,7 @@
 #include "store/private/sql.h"
 #include "store/private/texts.h"
 #include "store/private/trays.h"
+#include "store/upgrade/review_reasons.h"
 
 static int stored(int rc)
 {
@@ -160,7 +161,9 @@ static int store_review_item(struct old_import *x, struct review_row *row)
 		return -1;
 	if (row->number <= last)
 		row->number = last + 1;
-	return is_known ? 1 : stored(review_items_store(x->db, row, x->fault));
+	struct old_reason room;
+	review_reason_derive(row, &room);
+	return is_known ? 1 : stored(review_items_add(x->db, row, x->fault));
 }
 
 /* One JSON object. */

@@ -16,6 +16,7 @@
 #include "store/private/certificates.h"
 #include "store/private/requests.h"
 #include "store/private/sql.h"
+#include "store/upgrade/review_reasons.h"
 
 /* A subquery of the facts whose names have this prefix. `key` is the rest of the name. */
 #define FACTS(prefix) \
@@ -173,7 +174,7 @@ int upgrade_private_rows(struct private_db *db, struct fault *f)
 		if (sql_run(db, statements[i], nullptr, f) < 0)
 			return -1;
 	}
-	return 0;
+	return upgrade_review_reasons(db, f);
 }
 
 int upgrade_private_db(const char *home, struct fault *f)

@@ -13,7 +13,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	char *word[OPERANDS_MAX];
 	const char *action = strsep(&rest, " ");
 	struct fault f = { .code = FAULT_NONE };
-	struct statement s;
+	struct action s = {};
 	unsigned candidates = 0;
 	bool has_field = false;
 	int count = 0;
@@ -25,13 +25,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 			      || (fields_read_name(word[count], name)
 				  && !strcmp(name, STATED_DEVICE));
 	}
-	if (statement_read_words(&s, action, word, count, &f) == 0) {
-		REQUIRE(kind_by_name(fields_value(&s.event, "kind")) == s.kind);
+	if (action_read_words(&s, action, word, count, &f) == 0) {
+		REQUIRE(kind_by_name(fields_value(&s.fields, "kind")) == s.kind);
 		REQUIRE(s.devices.count <= candidates);
 	} else {
 		REQUIRE(f.code != FAULT_NONE && f.text[0]);
 	}
-	statement_clear(&s);
+	action_clear(&s);
 	free(text);
 	return 0;
 }

@@ -11,27 +11,11 @@ import socket
 import struct
 import sys
 
-from control_socket import framed
+from control_socket import framed, number, sized
 
 FIRST, COUNT, BATCH = map(int, sys.argv[2:5])
 HOW = sys.argv[5] if len(sys.argv) > 5 else ""
 WHEN_MS = 1741168800000
-
-
-def varint(value):
-    out = b""
-    while value > 127:
-        out += bytes([value & 127 | 128])
-        value >>= 7
-    return out + bytes([value])
-
-
-def number(field, value):
-    return varint(field << 3) + varint(value)
-
-
-def sized(field, data):
-    return varint(field << 3 | 2) + varint(len(data)) + data
 
 
 def event(i):

@@ -2,21 +2,24 @@
 """Checks laws on random commands, by comparing devices that have the same history.
 
 - Simultaneous commands end as they would in some order.
-- So do two commands, if one is suspended after any of its requests while the other runs.
+- So do two commands, if one is suspended while the other runs: after any of its requests, or by
+  Ctrl-Z at a random system call.
+- A list ends while a bench keeps recording events of its devices, and no event is lost.
 - A correction that is killed before any request, and is repeated, ends as one that was not.
 
 usage: writers.py BIN_DIR SEED
 """
 import contextlib
-import fcntl
 import itertools
 import json
 import os
 import random
+import re
 import signal
 import subprocess
 import sys
 import tempfile
+import threading
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).parent.parent / 'lib'))
@@ -24,6 +27,7 @@ sys.path.append(str(Path(__file__).parent.parent / 'lib'))
 from entrances import Entrance  # noqa: E402
 
 ROUNDS = 12
+LISTED = 600
 # @ is the device, # its other number, and ^ the reference of its sale.
 IN_STOCK = ['record sold @ price=70 public=everyone', 'record given @ public=low_income',
             'record lent @ public=low_income', 'record recycled @ recipient=ecologic',
@@ -62,7 +66,8 @@ class Device:
     def start(self, command, prefix=()):
         return subprocess.Popen([*prefix, *self.shop.shop.argv(*self.words(command))],
                                 env=self.shop.shop.environment, stdin=subprocess.DEVNULL,
-                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
+                                process_group=0)
 
     def observe(self):
         seen = []
@@ -91,21 +96,19 @@ def run_in_turn(shop, is_sold, commands):
     return device.observe()
 
 
-def signal_at(request, name):
-    """Returns a prefix that sends a command a signal at its request with that number."""
-    return ['strace', '-D', '-o', '/dev/null', '-e', 'trace=sendto',
-            '-e', f'inject=sendto:signal={name}:when={request}']
+def signal_at(number, name, call='sendto'):
+    """Returns a prefix that sends a command a signal at its system call with that number."""
+    return ['strace', '-D', '-o', '/dev/null', '-e', f'trace={call}',
+            '-e', f'inject={call}:signal={name}:when={number}']
 
 
-def is_locked(home):
-    directory = os.open(home, os.O_RDONLY)
-    try:
-        fcntl.flock(directory, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return True
-    finally:
-        os.close(directory)
-    return False
+def list_calls(shop, is_sold, command):
+    """Returns the number and the name of each system call of a command since it has connected."""
+    trace = shop.write('.trace', '')
+    Device(shop, is_sold).start(command, ['strace', '-o', trace]).wait()
+    names = re.findall(r'^(\w+)\(', Path(trace).read_text(), re.M)
+    return [(names[:i + 1].count(names[i]), names[i])
+            for i in range(names.index('connect'), len(names))]
 
 
 def check_simultaneous(shop, chance):
@@ -122,21 +125,54 @@ def check_simultaneous(shop, chance):
     raise AssertionError(f'{commands} at once give {found}, and in turn {possible}')
 
 
-def check_overtaken(shop, is_sold, slow, fast):
+def overtake(device, slow, prefix, fast):
+    """Runs the fast command while the slow one is suspended. Returns false if that never is."""
+    process = device.start(slow, prefix)
+    state = os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+    status = device.start(fast).wait()
+    process.send_signal(signal.SIGCONT)
+    process.wait()
+    assert status in (0, 1, 65), f'{fast} ends with {status} beside {prefix} {slow}'
+    return state.si_code == os.CLD_STOPPED
+
+
+def check_overtaken(shop, is_sold, slow, fast, chance):
     possible = [run_in_turn(shop, is_sold, order) for order in ((slow, fast), (fast, slow))]
-    for request in itertools.count(1):
+    calls = list_calls(shop, is_sold, slow)
+    prefixes = [signal_at(number, 'STOP') for number, call in calls if call == 'sendto']
+    prefixes += [signal_at(number, 'TSTP', call) for number, call in chance.sample(calls, ROUNDS)]
+    suspended = 0
+    for prefix in prefixes:
         device = Device(shop, is_sold)
-        process = device.start(slow, signal_at(request, 'STOP'))
-        state = os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
-        can_overtake = state.si_code == os.CLD_STOPPED and not is_locked(shop.shop.home)
-        if can_overtake:
-            device.start(fast).wait()
-        process.send_signal(signal.SIGCONT)
-        process.wait()
-        if not can_overtake:
-            assert request > 1, f'{slow} is never suspended'
-            return
-        assert device.observe() in possible, (slow, request, fast, device.observe(), possible)
+        suspended += overtake(device, slow, prefix, fast)
+        assert device.observe() in possible, (slow, prefix, fast, device.observe(), possible)
+    assert suspended > len(prefixes) / 2, f'{slow} is rarely suspended'
+
+
+def check_long_list(shop, chance):
+    serials = [f'CZC{number:04}{chance.getrandbits(24):06X}' for number in range(LISTED)]
+    shop.trac('record', '-', text=''.join(
+        json.dumps({'action': 'received', 'serial': serial, 'type': 'laptop', 'maker': 'HP',
+                    'date': '2026-03-01'}) + '\n' for serial in serials))
+    rows = ''.join(f'{action};{serial};2026-03-0{day}\n' for serial in serials
+                   for day, action in enumerate(['wiped', 'recycled'], 2))
+    size, is_done, graded = shop.trac('status')['own_size'], threading.Event(), []
+
+    def work():
+        for serial in itertools.cycle(serials):
+            if is_done.is_set():
+                return
+            graded.append(shop.trac('record', 'graded', serial, 'grade=b', 'date=2026-03-02',
+                                    '--confirm=repeated')['recorded'])
+    bench = threading.Thread(target=work)
+    bench.start()
+    try:
+        shop.trac('import', shop.write('.csv', 'action;serial;date\n' + rows))
+        assert bench.is_alive(), 'a command of the bench has failed'
+    finally:
+        is_done.set()
+        bench.join()
+    assert graded and shop.trac('status')['own_size'] == size + 2 * LISTED + sum(graded)
 
 
 def check_killed(shop, commands):
@@ -164,9 +200,10 @@ def main():
         for _ in range(ROUNDS):
             check_simultaneous(shop, chance)
         for slow in SOLD:
-            check_overtaken(shop, True, slow, 'edit ^ warranty_months=24')
+            check_overtaken(shop, True, slow, 'edit ^ warranty_months=24', chance)
         for is_sold, commands in (True, SOLD), (False, IN_STOCK):
-            check_overtaken(shop, is_sold, *chance.sample(commands, 2))
+            check_overtaken(shop, is_sold, *chance.sample(commands, 2), chance)
+        check_long_list(shop, chance)
         for commands in CORRECTIONS:
             check_killed(shop, commands)
 

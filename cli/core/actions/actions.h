@@ -9,8 +9,7 @@
 #ifndef TRAC_CLI_ACTIONS_H
 #define TRAC_CLI_ACTIONS_H
 
-#include "cli/core/actions/plan.h"
-#include "cli/core/actions/statement.h"
+#include "cli/core/actions/action.h"
 #include "cli/core/activity/activity.h"
 #include "cli/core/forms/forms.h"
 #include "cli/core/requests/requests.h"
@@ -30,7 +29,7 @@ enum action_group {
 };
 
 /* The texts are untranslated; the caller translates them. */
-struct action {
+struct action_type {
 	enum action_id id;
 	unsigned tag; /* the kind of its event */
 	enum action_group group;
@@ -40,24 +39,24 @@ struct action {
 	bool is_gift;             /* The devices come from a donor, who may have a name. */
 	bool hands_over;          /* The devices go to a recipient, who may have a name. */
 	bool takes_request, takes_shelf, takes_due; /* Its form has these answers. */
-	const struct action *host; /* Menus list this action in its place. It may be NULL. */
+	const struct action_type *host; /* Menus list this action in its place. It may be NULL. */
 };
 
 /* Each function that finds an action returns NULL if there is none with a form. */
-const struct action *action_get(enum action_id id);
+const struct action_type *action_get(enum action_id id);
 /* Finds an action by its name, or else the first one whose kind of event has that name. */
-const struct action *action_named(const char *name);
+const struct action_type *action_named(const char *name);
 /* Finds an action by its name, label or verb, or by a synonym, in any language. */
-const struct action *action_typed(const char *word);
+const struct action_type *action_typed(const char *word);
 /* Returns the word by which the help of trac record names the action. */
 const char *action_word(enum action_id id);
-const struct action *action_of_event(const struct fields *event);
+const struct action_type *action_of_event(const struct fields *event);
 /* Returns the action to which the form of this one can switch, such as "Rent out" for "Lend". */
-const struct action *action_alternative(const struct action *action);
-const struct kind *action_kind(const struct action *action);
+const struct action_type *action_alternative(const struct action_type *action);
+const struct kind *action_kind(const struct action_type *action);
 /* Returns true if the device is no longer at the workshop after the action. */
-bool action_takes_away(const struct action *action);
-bool action_has_delivery_note(const struct action *action);
+bool action_takes_away(const struct action_type *action);
+bool action_has_delivery_note(const struct action_type *action);
 
 /* --- advice for one device; these functions perform no I/O --- */
 
@@ -119,20 +118,25 @@ struct selection {
 	struct query all;     /* the shared lookup, if there are several devices */
 	const char *lot;      /* the name that action_select_lot() was given, or NULL */
 	unsigned count;
-	struct form *device;         /* owned; one form for each device, in their order */
+	struct form *device; /* owned; one form for each device, in their order */
+	struct plan {
+		bool is_made;
+		unsigned count, room;
+		struct planned_event *event; /* owned; in the order of recording */
+	} plan;                              /* the result of action_complete() */
 	struct fields errors;        /* owned; a sentence for each refused answer, by field */
-	struct warnings unconfirmed; /* the warnings for which action_record() has failed */
+	struct warnings unconfirmed; /* the warnings for which selection_submit() has failed */
 	struct buffer notes;         /* lines for the user, including the errors */
 };
 
-/* Looks up at most LOOKUP_LIST_MAX devices. Call action_clear() also after a failure. */
+/* Looks up at most LOOKUP_LIST_MAX devices. Call selection_clear() also after a failure. */
 int action_select(struct selection *a, const struct action_context *context, char *const *typed,
 		  unsigned count, struct fault *f);
 void action_deselect(struct selection *a, unsigned device);
-void action_clear(struct selection *a);
+void selection_clear(struct selection *a);
 /* Opens the questions of an action for one device. Returns false if the action cannot be recorded
  * yet. */
-bool action_choose(struct selection *a, struct form *device, const struct action *action);
+bool action_choose(struct selection *a, struct form *device, const struct action_type *action);
 /* Returns true if each of several devices has this field from its announcement. */
 bool action_is_announced(const struct selection *a, const char *field);
 /* Prepares the form of one device to ask the questions for all devices. Clears its announced donor
@@ -160,15 +164,15 @@ int action_complete_donor(const struct selection *a, struct fields *answers, str
 			  struct fault *f);
 
 /* Sets the answers that a request for equipment gives, unless they are present and not empty. */
-int action_answer_request(const struct request *r, const struct action *action,
+int action_answer_request(const struct request *r, const struct action_type *action,
 			  struct fields *answers, struct fault *f);
 /* The same for the request that awaits the only device, unless the answers name a request. */
-int action_propose_request(const struct selection *a, const struct action *action,
+int action_propose_request(const struct selection *a, const struct action_type *action,
 			   struct fields *answers, struct fault *f);
 /* Proposes the mode in which a partner passes devices on: a loan for a single device that the
  * partner has borrowed, and otherwise a donation. */
 int action_propose_mode(const struct selection *a, const struct form *device,
-			const struct action *action, struct fields *answers, struct fault *f);
+			const struct action_type *action, struct fields *answers, struct fault *f);
 
 /* Writes the date at the workshop, such as "2026-03-02", and returns `out`. */
 const char *action_today(const struct form *device, char out[TIME_TEXT]);
@@ -177,32 +181,19 @@ int action_check_due(const char *due, const char *lent_on, struct fault *f);
 
 /* --- recording --- */
 
-struct action_request {
-	const struct action *action;
-	uint8_t id[EVENT_ID_SIZE];    /* generated when the questions are shown */
-	const struct fields *answers; /* by field, as they were typed */
-	const char *worker;
-	/* A statement replaces the action and the answers. This batch will record it. */
-	const struct statement *statement;
-	struct batch *batch;
-	bool is_id_final; /* The id is derived from a row, so household_id() must not change it. */
-};
+/* These functions take an action FROM_FORM, whose id was generated when the form was shown. */
 
-/* Records the action for all selected devices. FAULT_INPUT means that an answer was refused, or
- * that a warning was not confirmed: see a->errors. Afterwards, only action_clear() may follow. */
-int action_record(struct selection *a, const struct action_request *q, struct fault *f);
-/* The same, where `answers` is q->answers. For an arrival, it first calls
- * action_complete_donor(). */
-int action_record_with_donor(struct selection *a, const struct action_request *q,
-			     struct fields *answers, struct fault *f);
-/* Like action_record(), but only appends the sentence of the history, with a tab after its head. */
-int action_preview(struct selection *a, const struct action_request *q, struct buffer *out,
-		   struct fault *f);
+/* Records it for all devices of its selection, in a batch of its own, and adds it to the history of
+ * actions. FAULT_INPUT means that an answer was refused, or that a warning was not confirmed: see
+ * the selection's errors. */
+int selection_submit(const struct action *q, bool is_dry_run, struct fault *f);
+/* Appends the sentence of the history, with a tab after its head, once the action is completed. */
+void action_describe_request(const struct action *q, struct buffer *out);
 /* Returns the first event that the request with that id has recorded of the device, or NULL. */
 const struct life_line *action_find_recorded(const struct selection *a, unsigned device,
 					     const uint8_t id[EVENT_ID_SIZE]);
 
-/* --- the steps of recording, for callers that build their own events --- */
+/* --- for the dialogue and for edits --- */
 
 /* Returns the current time, and a new id. */
 struct form_now action_now(void);
@@ -214,8 +205,7 @@ bool action_set_recipient(struct fields *event, const char *person);
 void action_event_id(const struct form *device, const uint8_t request[EVENT_ID_SIZE],
 		     unsigned number, uint8_t out[EVENT_ID_SIZE]);
 /* Describes the action for activity_commit_begin(). The result borrows `id`, which it writes. */
-struct activity_commit action_prepare_commit(const struct selection *a,
-					     const struct action_request *q,
+struct activity_commit action_prepare_commit(const struct action *q,
 					     char id[2 * EVENT_ID_SIZE + 1]);
 
 /* --- changing a disk --- */
@@ -241,12 +231,12 @@ void action_describe(const struct activity *list, const struct activity_entry *e
 void action_describe_again(const struct activity_entry *e, const char *home, bool french,
 			   struct buffer *out);
 /* Appends the start of the sentence: "5 laptops, sold". */
-void action_describe_subject(const struct selection *a, const struct action *action,
+void action_describe_subject(const struct selection *a, const struct action_type *action,
 			     struct buffer *out);
 /* Appends the sentence of the pending action, given the event of the first device. */
 void action_describe_pending(struct selection *a, const struct fields *event, struct buffer *out);
 /* Appends one answer with its separator, or nothing if sentences omit it. */
-void action_describe_answer(const struct action *action, const char *field, const char *value,
+void action_describe_answer(const struct action_type *action, const char *field, const char *value,
 			    bool french, struct buffer *out);
 /* Returns false for the answers that sentences omit, because they are the same for most devices. */
 bool action_describes_field(const char *field);

@@ -161,14 +161,14 @@ unsigned action_find_offers(const struct form *device, struct action_offer out[A
 /* --- the actions that make sense --- */
 
 /* A disk that has left a device can be dealt with wherever that device is. */
-static bool is_for_spare_disk(const struct form *s, const struct action *k)
+static bool is_for_spare_disk(const struct form *s, const struct action_type *k)
 {
 	return s->known.storage.has_open_spare
 	       && (k->id == ACTION_WIPED || k->id == ACTION_DISK_DESTROYED
 		   || k->id == ACTION_DISK_REMOVED);
 }
 
-static struct warnings find_warnings(const struct form *s, const struct action *k)
+static struct warnings find_warnings(const struct form *s, const struct action_type *k)
 {
 	const int mode = k->field ? word_value(&trac__mode__descriptor, k->word) : 0;
 	const Trac__MadeAvailable hand_over = { .mode = (Trac__Mode)(mode > 0 ? mode : 0),
@@ -180,7 +180,7 @@ static struct warnings find_warnings(const struct form *s, const struct action *
 
 /* Work and departures need the device. A wipe may be recorded before its arrival or after its
  * departure, and so may a lock, a training or a cost. */
-static bool is_possible_where_it_is(const struct form *s, const struct action *k)
+static bool is_possible_where_it_is(const struct form *s, const struct action_type *k)
 {
 	const struct kind *kind = action_kind(k);
 	const bool is_to_come = s->known.is_new || s->known.status.state <= STATE_ANNOUNCED;
@@ -202,7 +202,7 @@ static bool is_possible_where_it_is(const struct form *s, const struct action *k
 	       && !find_warnings(s, k).text[WARNING_ALREADY_GONE];
 }
 
-static bool is_offered(const struct form *s, const struct action *k)
+static bool is_offered(const struct form *s, const struct action_type *k)
 {
 	const struct form_known *known = &s->known;
 	if (k->group == GROUP_NONE || !form_kind_fits(s, action_kind(k)))
@@ -311,7 +311,7 @@ static enum advice_severity against_work(const struct form *s, unsigned tag, str
 }
 
 static enum advice_severity against_reservation(const struct form_known *known,
-						const struct action *k, struct buffer *why)
+						const struct action_type *k, struct buffer *why)
 {
 	if (k->field)
 		return known->place.is_reserved ? ADVICE_NONE
@@ -323,7 +323,7 @@ static enum advice_severity against_reservation(const struct form_known *known,
 		       : ADVICE_NONE;
 }
 
-static enum advice_severity find_objection(const struct form *s, const struct action *k,
+static enum advice_severity find_objection(const struct form *s, const struct action_type *k,
 					   struct buffer *why)
 {
 	const unsigned tag = action_kind(k)->tag;
@@ -371,7 +371,7 @@ static enum advice_severity find_objection(const struct form *s, const struct ac
 	return how == ADVICE_NONE ? against_work(s, tag, why) : how;
 }
 
-static struct warnings foresee(const struct form *s, const struct action *k)
+static struct warnings foresee(const struct form *s, const struct action_type *k)
 {
 	struct warnings w = find_warnings(s, k);
 	if (!s->known.is_loose && k->id != ACTION_NOT_COMING && k->id != ACTION_EDITED
@@ -382,7 +382,7 @@ static struct warnings foresee(const struct form *s, const struct action *k)
 
 struct action_advice action_check(const struct form *device, enum action_id id)
 {
-	const struct action *k = action_get(id);
+	const struct action_type *k = action_get(id);
 	struct buffer reason = { .max = FORM_LINE_MAX };
 	struct action_advice advice = { .is_offered = is_offered(device, k)
 						      || is_for_spare_disk(device, k),

@@ -1,4 +1,4 @@
-/* Checks the answers of a form, and lists the events that they state. */
+/* Checks the answers of a form, and plans the events that they state. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,8 +9,8 @@
 
 /* Copies the answers for one device. Among several devices, each keeps the facts that are known of
  * it. The form offers a public body as a public, but the event has it as a type of recipient. */
-static bool answers_for(const struct selection *a, const struct form *s, const struct action *k,
-			const struct fields *all, struct fields *out)
+static bool answers_for(const struct selection *a, const struct form *s,
+			const struct action_type *k, const struct fields *all, struct fields *out)
 {
 	const char *public = fields_value(all, "public");
 	struct fault ignored;
@@ -57,7 +57,7 @@ static int give_facts(struct form *s, const struct fields *answers, struct fault
 	return 0;
 }
 
-static int fill_from_form(struct selection *a, struct form *s, const struct action_request *q,
+static int fill_from_form(struct selection *a, struct form *s, const struct planning *q,
 			  struct fault *f)
 {
 	const char *commune = fields_value(q->answers, "commune");
@@ -67,10 +67,10 @@ static int fill_from_form(struct selection *a, struct form *s, const struct acti
 	if (commune && !*s->commune)
 		snprintf(s->commune, sizeof s->commune, "%s", commune);
 	if (plan_give_fields(s, q, f) < 0
-	    || (q->action->id == ACTION_RECEIVED && give_facts(s, q->answers, f) < 0))
+	    || (q->type->id == ACTION_RECEIVED && give_facts(s, q->answers, f) < 0))
 		return -1;
-	bool is_good = action_choose(a, s, q->action)
-		       && answers_for(a, s, q->action, q->answers, &answers);
+	bool is_good = action_choose(a, s, q->type)
+		       && answers_for(a, s, q->type, q->answers, &answers);
 	const char *lot = fields_value(&answers, "lot");
 	if (*s->known.place.lot && !(lot && *lot)) /* The default is the announced lot. */
 		is_good &= fields_set(&s->given, "lot", s->known.place.lot, f) == 0;
@@ -80,13 +80,13 @@ static int fill_from_form(struct selection *a, struct form *s, const struct acti
 	return is_good ? 0 : answers_refuse(a, f);
 }
 
-static int fill_replaced(struct selection *a, const struct action_request *q, struct selection *old,
+static int fill_replaced(struct selection *a, const struct planning *q, struct selection *old,
 			 struct fault *f)
 {
 	const char *typed = fields_value(q->answers, ANSWER_REPLACES);
 	const char *day = fields_value(q->answers, ANSWER_DAY);
 	struct fields answers = { 0 };
-	struct action_request other = *q;
+	struct planning other = *q;
 	const int result = action_select(old, &a->context,
 					 (char *const[]){ (char *)(typed ? typed : "") }, 1, f);
 	if (result < 0)
@@ -100,7 +100,7 @@ static int fill_replaced(struct selection *a, const struct action_request *q, st
 				   "repair. You must select exactly one other "
 				   "device to replace it. Start again from the old "
 				   "device's page."));
-	other.action = action_get(ACTION_REPLACED);
+	other.type = action_get(ACTION_REPLACED);
 	other.answers = &answers;
 	int rc = fields_add(&answers, ANSWER_DAY, day ? day : "", f);
 	if (rc == 0)
@@ -109,78 +109,56 @@ static int fill_replaced(struct selection *a, const struct action_request *q, st
 	return rc;
 }
 
-/* A request for equipment proposes answers, so it is read before the form is filled. */
-static int read_requests(struct selection *a, const struct action_request *q,
-			 struct filled_forms *out, struct fault *f)
+static int plan_inventory(struct selection *a, unsigned device, const struct planning *q,
+			  struct fault *f)
 {
-	/* The queries share this connection, and report its error. */
-	struct private_db *db = private_open(a->context.home, PRIVATE_READ, &(struct fault){ 0 });
-	int rc = 0;
-	for (unsigned i = 0; rc == 0 && i < a->count; i++) {
-		a->device[i].known.status.type = selection_device_type(&a->device[i], q->answers);
-		rc = action_complete_request(a, i, q, &out->answers[i], f);
-	}
-	private_close(db);
+	struct fields event = {};
+	int rc = disk_count_at_arrival(&a->device[device],
+				       fields_value(q->answers, ANSWER_DISK_COUNT), &event, f);
+	if (rc == 0)
+		rc = plan_append(a, device, &event, nullptr, f);
+	fields_clear(&event);
 	return rc;
 }
 
-static int fill_device(struct selection *a, unsigned device, struct action_request q,
-		       struct filled_forms *out, struct fault *f)
+static int plan_events(struct selection *a, unsigned device, const struct planning *q,
+		       struct fault *f)
 {
 	struct form *s = &a->device[device];
-	q.answers = &out->answers[device];
-	if ((q.action->id == ACTION_DISK_CHANGED && action_check_old_disk(s, f) < 0)
-	    || fill_from_form(a, s, &q, f) < 0)
+	const enum action_id id = q->type->id;
+	if ((id == ACTION_DISK_CHANGED && action_check_old_disk(s, f) < 0)
+	    || fill_from_form(a, s, q, f) < 0 || plan_append(a, device, &s->removal, nullptr, f) < 0
+	    || (id == ACTION_READY && preparation_plan(a, device, q, f) < 0))
 		return -1;
-	if (q.action->id != ACTION_RECEIVED)
-		return 0;
-	return disk_count_at_arrival(s, fields_value(q.answers, ANSWER_DISK_COUNT),
-				     &out->inventory[device], f);
+	const unsigned main = a->plan.count;
+	if (share_plan(a, device, q->id, f) < 0 || private_plan(s, q, &a->plan.event[main], f) < 0)
+		return -1;
+	return id == ACTION_RECEIVED ? plan_inventory(a, device, q, f) : 0;
 }
 
-int answers_fill(struct selection *a, const struct action_request *q, struct filled_forms *out,
-		 struct fault *f)
+/* A request for equipment proposes answers, so it is read before the form is filled. */
+static int plan_device(struct selection *a, unsigned device, struct planning q, struct fault *f)
 {
-	*out = (struct filled_forms){ a->count,
-				      .answers = calloc(a->count + 1, sizeof *out->answers),
-				      .inventory = calloc(a->count + 1, sizeof *out->inventory) };
-	if (form_check_extras(fields_value(q->answers, ANSWER_EXTRAS), f) < 0)
-		return -1;
-	if (q->action->id == ACTION_REPLACEMENT && fill_replaced(a, q, &out->replaced, f) < 0)
-		return -1;
-	int rc = read_requests(a, q, out, f);
-	for (unsigned i = 0; rc == 0 && i < a->count; i++)
-		rc = fill_device(a, i, *q, out, f);
+	struct fields answers = {};
+	a->device[device].known.status.type = selection_device_type(&a->device[device], q.answers);
+	int rc = action_complete_request(a, device, &q, &answers, f);
+	q.answers = &answers;
+	if (rc == 0)
+		rc = plan_events(a, device, &q, f);
+	fields_clear(&answers);
 	return rc;
 }
 
-int answers_list_events(const struct selection *a, const struct action_request *q,
-			const struct filled_forms *filled, struct answered_events *out,
-			struct fault *f)
+int answers_plan(struct selection *a, struct planning q, struct fault *f)
 {
-	*out = (struct answered_events){ .commune = a->device->commune, .is_one_action = true };
-	for (unsigned i = 0; i < a->count; i++) {
-		const struct form *s = &a->device[i];
-		const struct answered_event further = { .device = s };
-		const struct answered_event own = { s, q->action, .answers = &filled->answers[i] };
-		if (answered_add(out, further, &s->removal, f) < 0
-		    || (q->action->id == ACTION_READY && preparation_add(s, q, out, f) < 0)
-		    || share_add(a, i, q->id, own, out, f) < 0
-		    || answered_add(out, further, &filled->inventory[i], f) < 0)
-			return -1;
-	}
-	const struct form *old = filled->replaced.device;
-	const struct answered_event replaced = { old, .action = action_get(ACTION_REPLACED) };
-	return old ? answered_add(out, replaced, &old->event, f) : 0;
-}
-
-void answers_clear(struct filled_forms *filled)
-{
-	for (unsigned i = 0; i < filled->count; i++) {
-		fields_clear(&filled->answers[i]);
-		fields_clear(&filled->inventory[i]);
-	}
-	free(filled->answers);
-	free(filled->inventory);
-	action_clear(&filled->replaced);
+	struct selection old = {};
+	int rc = form_check_extras(fields_value(q.answers, ANSWER_EXTRAS), f);
+	if (rc == 0 && q.type->id == ACTION_REPLACEMENT)
+		rc = fill_replaced(a, &q, &old, f);
+	for (unsigned i = 0; rc == 0 && i < a->count; i++)
+		rc = plan_device(a, i, q, f);
+	if (rc == 0 && old.count)
+		rc = plan_append(a, 0, &old.device->event, nullptr, f);
+	selection_clear(&old);
+	return rc;
 }

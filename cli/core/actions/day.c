@@ -68,7 +68,7 @@ static int check_later(const struct form *s, const struct kind *k, int64_t end_m
 	return 0;
 }
 
-int day_apply(struct form *s, const struct action *k, const char *typed, struct fault *f)
+int day_apply(struct form *s, const struct action_type *k, const char *typed, struct fault *f)
 {
 	const struct kind *kind = action_kind(k);
 	char day[TIME_TEXT], today[TIME_TEXT];

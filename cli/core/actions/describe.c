@@ -24,7 +24,7 @@ static bool is_same_of_all(const struct selection *a, const char *field, const c
 }
 
 /* Adds the answers that the events of all devices share. */
-static void add_common_answers(const struct selection *a, const struct action *k,
+static void add_common_answers(const struct selection *a, const struct action_type *k,
 			       struct fields *out)
 {
 	const struct fields *event = &a->device->event;
@@ -56,35 +56,34 @@ static void add_preparation(const struct fields *answers, struct fields *out)
 }
 
 /* Adds the answers that are not to questions of the event. */
-static void add_other_answers(const struct selection *a, const struct action_request *q,
-			      struct fields *out)
+static void add_other_answers(const struct selection *a, const struct action *q, struct fields *out)
 {
 	static const char *const names[] = { ANSWER_RESERVED_FOR, ANSWER_REPLACES, ANSWER_WARRANTY,
 					     ANSWER_SHELF,        ANSWER_DAY,      ANSWER_DUE,
 					     ANSWER_EXTRAS };
-	const char *disks = fields_value(q->answers, ANSWER_DISK_COUNT);
+	const char *disks = fields_value(&q->fields, ANSWER_DISK_COUNT);
 	bool has_computer = false;
 	char today[TIME_TEXT];
 	struct fault ignored; /* The sentence is then shorter. */
 	action_today(a->device, today);
 	for (const struct form *s = a->device; s < a->device + a->count; s++)
 		has_computer |= disk_count_applies(selection_device_type(s, &s->event));
-	if (q->action->id == ACTION_RECEIVED && has_computer && disks && isdigit(*disks))
+	if (q->type->id == ACTION_RECEIVED && has_computer && disks && isdigit(*disks))
 		fields_add(out, ANSWER_DISK_COUNT, disks, &ignored);
-	if (q->action->id == ACTION_DISK_CHANGED && *a->device->destination)
+	if (q->type->id == ACTION_DISK_CHANGED && *a->device->destination)
 		fields_add(out, ANSWER_OLD_DESTINATION, a->device->destination, &ignored);
 	const char *disk = fields_value(&a->device->event, "medium.serial");
 	const struct life *l = form_life(a->device);
-	disk = disk ? disk : fields_value(q->answers, "medium.serial");
+	disk = disk ? disk : fields_value(&q->fields, "medium.serial");
 	if (a->count == 1 && l && l->disk_count > 1 && disk && *disk)
 		fields_add(out, "medium.serial", disk, &ignored);
-	if (q->action->id == ACTION_READY)
-		add_preparation(q->answers, out);
+	if (q->type->id == ACTION_READY)
+		add_preparation(&q->fields, out);
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-		const char *value = fields_value(q->answers, names[i]);
+		const char *value = fields_value(&q->fields, names[i]);
 		if (value && *value && !strchr(value, '\t')
 		    && (strcmp(names[i], ANSWER_DAY) != 0 || strcmp(value, today) != 0)
-		    && (strcmp(names[i], ANSWER_WARRANTY) != 0 || q->action->hands_over))
+		    && (strcmp(names[i], ANSWER_WARRANTY) != 0 || q->type->hands_over))
 			fields_add(out, names[i], value, &ignored);
 	}
 }
@@ -95,22 +94,22 @@ static bool has_answer(const struct fields *answers, const char *name, const cha
 	return answer && !strcmp(answer, value);
 }
 
-struct activity_commit action_prepare_commit(const struct selection *a,
-					     const struct action_request *q,
-					     char id[2 * EVENT_ID_SIZE + 1])
+struct activity_commit action_prepare_commit(const struct action *q, char id[2 * EVENT_ID_SIZE + 1])
 {
+	const struct selection *a = q->selection;
 	const char *person = fields_value(&a->device->event, ANSWER_PERSON);
 	/* tracd keeps the answers of a hand-over to a named recipient or to a household. */
-	const bool is_kept = q->action->tag == TRAC__EVENT__BODY_MADE_AVAILABLE
+	const bool is_kept = q->type->tag == TRAC__EVENT__BODY_MADE_AVAILABLE
 			     && (person
 				 || has_answer(&a->device->event, "recipient_type", "final_user"));
 	hex_write(id, q->id, EVENT_ID_SIZE);
 	struct activity_commit c = {
-		.entry = { q->action->id, id, .worker = q->worker, .devices = selection_count(a) },
+		.entry = { q->type->id, id, .worker = q->worker ? q->worker : "",
+			   .devices = selection_count(a) },
 		.is_hand_over = is_kept && (!person || is_same_of_all(a, ANSWER_PERSON, person)),
 	};
 	if (!is_kept)
-		add_common_answers(a, q->action, &c.entry.answers);
+		add_common_answers(a, q->type, &c.entry.answers);
 	add_other_answers(a, q, &c.entry.answers);
 	return c;
 }
@@ -142,7 +141,7 @@ static void write_type(const struct activity_devices *d, unsigned type, struct b
 				  : dngettext("trac", "other device", "other devices", count));
 }
 
-static void write_subject(const struct activity_devices *d, const struct action *k,
+static void write_subject(const struct activity_devices *d, const struct action_type *k,
 			  struct buffer *out)
 {
 	unsigned written = 0;
@@ -161,7 +160,7 @@ static void write_subject(const struct activity_devices *d, const struct action 
 	write_format(out, ", %c%s", tolower((unsigned char)*label), label + 1);
 }
 
-void action_describe_subject(const struct selection *a, const struct action *action,
+void action_describe_subject(const struct selection *a, const struct action_type *action,
 			     struct buffer *out)
 {
 	const struct activity_devices d = selection_count(a);
@@ -185,7 +184,7 @@ bool action_describes_field(const char *field)
 }
 
 /* Returns false unless the answer is one of those that add_other_answers() adds beside an event. */
-static bool write_other_answer(const struct action *k, const char *field, const char *value,
+static bool write_other_answer(const struct action_type *k, const char *field, const char *value,
 			       struct buffer *out)
 {
 	char day[TIME_TEXT];
@@ -212,7 +211,7 @@ static bool write_other_answer(const struct action *k, const char *field, const 
 	return true;
 }
 
-void action_describe_answer(const struct action *k, const char *field, const char *value,
+void action_describe_answer(const struct action_type *k, const char *field, const char *value,
 			    bool french, struct buffer *out)
 {
 	const ProtobufCFieldDescriptor *d = form_field(action_kind(k), field);
@@ -278,8 +277,8 @@ static void write_total(const char *price, unsigned count, bool french, struct b
 }
 
 /* `person` is NULL if the action names nobody. */
-static void write_answers(const struct action *k, const struct fields *answers, const char *person,
-			  unsigned count, bool french, struct buffer *out)
+static void write_answers(const struct action_type *k, const struct fields *answers,
+			  const char *person, unsigned count, bool french, struct buffer *out)
 {
 	if (person && french && k->is_gift && text_begins_with(person, "aeiouyh"))
 		write_format(out, " d'%s", person);
@@ -312,7 +311,7 @@ static const char *person_of(const struct activity_entry *e, const char *home,
 void action_describe_again(const struct activity_entry *e, const char *home, bool french,
 			   struct buffer *out)
 {
-	const struct action *k = action_get(e->action);
+	const struct action_type *k = action_get(e->action);
 	const char *type = fields_value(&e->answers, "device_type");
 	write_format(out, "%s", lang_plural(k->one, k->many, 1));
 	char name[DONOR_NAME_SIZE];
@@ -323,7 +322,7 @@ void action_describe_again(const struct activity_entry *e, const char *home, boo
 
 void action_describe_pending(struct selection *a, const struct fields *event, struct buffer *out)
 {
-	const struct action *k = action_of_event(event);
+	const struct action_type *k = action_of_event(event);
 	const struct fields own = a->device->event;
 	struct fields answers = { 0 };
 	a->device->event = *event; /* It is only borrowed. */
@@ -334,10 +333,11 @@ void action_describe_pending(struct selection *a, const struct fields *event, st
 	fields_clear(&answers);
 }
 
-void describe_request(const struct selection *a, const struct action_request *q, struct buffer *out)
+void action_describe_request(const struct action *q, struct buffer *out)
 {
-	const struct action *k = q->action;
-	const char *person = fields_value(k->hands_over ? &a->device->event : q->answers,
+	const struct selection *a = q->selection;
+	const struct action_type *k = q->type;
+	const char *person = fields_value(k->hands_over ? &a->device->event : &q->fields,
 					  ANSWER_PERSON);
 	struct fields answers = { 0 };
 	if (person && (!*person || (k->hands_over && !is_same_of_all(a, ANSWER_PERSON, person))))
@@ -396,7 +396,7 @@ static void describe_other(const struct activity *list, const struct activity_en
 void action_describe(const struct activity *list, const struct activity_entry *e, bool french,
 		     struct buffer *out)
 {
-	const struct action *k = action_get(e->action);
+	const struct action_type *k = action_get(e->action);
 	if (activity_is_batch(e->action)) {
 		describe_batch(e, french, out);
 	} else if (!k) {

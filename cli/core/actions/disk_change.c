@@ -15,7 +15,7 @@ int action_check_old_disk(const struct form *device, struct fault *f)
 			 device->typed);
 }
 
-int disk_change_split(struct form *form, const struct action *action, struct fields *stated,
+int disk_change_split(struct form *form, const struct action_type *action, struct fields *stated,
 		      struct fields *removal, struct fault *f)
 {
 	const char *old = fields_value(stated, ANSWER_OLD_DISK);
@@ -54,12 +54,11 @@ static bool has_part(const struct fields *stated, const char *name)
 	return false;
 }
 
-const char *action_find_disk_prompt(const struct action_plan *p, unsigned device)
+const char *action_find_disk_prompt(const struct action *a, const struct form *form)
 {
-	const struct form *form = &p->selection->device[device];
-	const struct fields *stated = &p->statement->event;
+	const struct fields *stated = &a->fields;
 	const bool has_old_disk = fields_value(stated, ANSWER_OLD_DISK);
-	if (!form->is_open || p->statement->is_complete)
+	if (!form->is_open)
 		return NULL;
 	if (form_needs_disk(form, ANSWER_OLD_DISK) && !has_old_disk && !has_part(stated, "removed"))
 		return ANSWER_OLD_DISK;

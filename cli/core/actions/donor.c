@@ -134,14 +134,14 @@ int action_complete_donor(const struct selection *a, struct fields *answers, str
 
 /* --- recording --- */
 
-int donor_enter(struct entered_donor *d, struct selection *a, const struct action_request *q,
-		struct batch *b, struct fault *f)
+int donor_enter(struct entered_donor *d, const struct action *q, struct batch *b, struct fault *f)
 {
-	const char *name = fields_text(q->answers, ANSWER_PERSON);
+	const struct selection *a = q->selection;
+	const char *name = fields_text(&q->fields, ANSWER_PERSON);
 	const struct people_row *known;
-	if (!q->action->is_gift || !*name)
+	if (!q->type->is_gift || !*name || b->options.is_dry_run)
 		return 0;
-	if (action_find_donor(a, q->answers, &d->donor, f) < 0)
+	if (action_find_donor(a, &q->fields, &d->donor, f) < 0)
 		return -1;
 	d->key = d->donor.number;
 	if (*d->key)
@@ -154,9 +154,10 @@ int donor_enter(struct entered_donor *d, struct selection *a, const struct actio
 	d->is_new = !known;
 	snprintf(d->donor.code, sizeof d->donor.code, "%s", code);
 	d->key = d->donor.code;
-	for (struct form *s = a->device; s < a->device + a->count; s++) {
-		if (!fields_value(&s->event, "donor") && fields_value(&s->event, "donor_type")
-		    && fields_add(&s->event, "donor", code, f) < 0)
+	for (unsigned i = 0; i < a->plan.count; i++) {
+		struct fields *event = &a->plan.event[i].fields;
+		if (!fields_value(event, "donor") && fields_value(event, "donor_type")
+		    && fields_add(event, "donor", code, f) < 0)
 			return -1;
 	}
 	return 0;

@@ -134,7 +134,7 @@ static int open_forms(struct selection *a, const struct kind *k, const bool *is_
 	return 0;
 }
 
-int action_select_lot(struct selection *a, const struct statement *s, struct batch *b,
+int action_select_lot(struct selection *a, const struct action *s, struct batch *b,
 		      struct lot_selection *lot, struct fault *f)
 {
 	const struct query_request request = { .client = &b->client,
@@ -166,17 +166,17 @@ static void write_fields(struct buffer *out, const struct fields *l, unsigned fr
 	}
 }
 
-static void write_absent(struct buffer *out, const struct statement *s, const char *name,
+static void write_absent(struct buffer *out, const struct action *s, const char *name,
 			 const char *value)
 {
-	if (fields_value(&s->event, name))
+	if (fields_value(&s->fields, name))
 		return;
 	write_text(out, name);
 	write_text(out, value);
 }
 
 /* The text must stay that of released versions, so that their commands can be repeated. */
-void lot_make_id(const struct selection *a, const struct form *device, const struct statement *s,
+void lot_make_id(const struct selection *a, const struct form *device, const struct action *s,
 		 const char *id_name, struct made_id *out)
 {
 	const int64_t now_ms = clock_now_ms();
@@ -187,9 +187,9 @@ void lot_make_id(const struct selection *a, const struct form *device, const str
 	write_text(&text, id_name);
 	write_text(&text, date_text(now_ms, clock_zone(now_ms), false, day));
 	write_text(&text, "kind");
-	write_text(&text, fields_value(&s->event, "kind"));
+	write_text(&text, fields_value(&s->fields, "kind"));
 	write_fields(&text, &device->known.ident, 0);
-	write_fields(&text, &s->event, 1);
+	write_fields(&text, &s->fields, 1);
 	write_absent(&text, s, "lot", a->lot);
 	if (is_reception(s->kind))
 		write_absent(&text, s, "shipment", device->known.place.shipment);

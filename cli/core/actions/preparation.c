@@ -21,36 +21,33 @@ static const char *find_stated(const struct fields *answers, const char *name)
 }
 
 static int make_event(const struct preparation *p, const struct form *device,
-		      const struct action_request *q, struct fields *out, struct fault *f)
+		      const struct fields *answers, struct fields *out, struct fault *f)
 {
-	char hex[2 * EVENT_ID_SIZE + 1];
-	uint8_t id[EVENT_ID_SIZE];
-	action_event_id(device, q->id, p->id_number, id);
-	hex_write(hex, id, sizeof id);
 	if (fields_add(out, "kind", p->kind, f) < 0)
 		return -1;
 	for (unsigned i = 0; i < ANSWERS_MAX; i++) {
-		const char *value = find_stated(q->answers, p->answer[i]);
+		const char *value = find_stated(answers, p->answer[i]);
 		if (value
 		    && (form_check_value(out, p->answer[i], value, f) < 0
 			|| fields_add(out, p->answer[i], value, f) < 0))
 			return -1;
 	}
-	return fields_add(out, "id", hex, f) < 0 ? -1 : form_copy_envelope(&device->event, out, f);
+	return form_copy_envelope(&device->event, out, f);
 }
 
-int preparation_add(const struct form *device, const struct action_request *q,
-		    struct answered_events *out, struct fault *f)
+int preparation_plan(struct selection *a, unsigned device, const struct planning *q,
+		     struct fault *f)
 {
 	int rc = 0;
 	for (size_t i = 0; rc == 0 && i < sizeof preparations / sizeof *preparations; i++) {
 		struct fields event = { 0 };
+		uint8_t id[EVENT_ID_SIZE];
 		if (!find_stated(q->answers, preparations[i].answer[0]))
 			continue;
-		rc = make_event(&preparations[i], device, q, &event, f);
+		action_event_id(&a->device[device], q->id, preparations[i].id_number, id);
+		rc = make_event(&preparations[i], &a->device[device], q->answers, &event, f);
 		if (rc == 0)
-			rc = answered_add(out, (struct answered_event){ .device = device }, &event,
-					  f);
+			rc = plan_append(a, device, &event, id, f);
 		fields_clear(&event);
 	}
 	return rc;

@@ -16,8 +16,8 @@ static const char *yes_or_no(const char *stored)
 	return !*stored ? "" : *stored == '1' ? "yes" : "no";
 }
 
-int action_answer_request(const struct request *r, const struct action *k, struct fields *answers,
-			  struct fault *f)
+int action_answer_request(const struct request *r, const struct action_type *k,
+			  struct fields *answers, struct fault *f)
 {
 	const char *const pair[][2] = {
 		{ ANSWER_PERSON, r->text[REQUEST_PERSON] },
@@ -42,15 +42,15 @@ static bool is_lent(const struct form *s)
 	       || s->known.status.mode == TRAC__MODE__RENTAL;
 }
 
-int action_propose_mode(const struct selection *a, const struct form *s, const struct action *k,
-			struct fields *answers, struct fault *f)
+int action_propose_mode(const struct selection *a, const struct form *s,
+			const struct action_type *k, struct fields *answers, struct fault *f)
 {
 	if (k->id != ACTION_PASSED_ON)
 		return 0;
 	return propose(answers, "mode", is_lent(s) && a->count == 1 ? "loan" : "donation", f);
 }
 
-int action_propose_request(const struct selection *a, const struct action *k,
+int action_propose_request(const struct selection *a, const struct action_type *k,
 			   struct fields *answers, struct fault *f)
 {
 	struct request own;
@@ -85,7 +85,7 @@ static int find_request(const struct selection *a, const struct form *s, struct 
 	return request_find_for_device(a->context.home, form_life(s), out, f);
 }
 
-static bool names_other(const struct fields *answers, const struct action *k,
+static bool names_other(const struct fields *answers, const struct action_type *k,
 			const struct request *r)
 {
 	const char *person = fields_text(answers, ANSWER_PERSON),
@@ -93,11 +93,11 @@ static bool names_other(const struct fields *answers, const struct action *k,
 	return k->hands_over && *person && *promised && !name_is_similar(promised, person);
 }
 
-int action_complete_request(const struct selection *a, unsigned device,
-			    const struct action_request *q, struct fields *out, struct fault *f)
+int action_complete_request(const struct selection *a, unsigned device, const struct planning *q,
+			    struct fields *out, struct fault *f)
 {
 	const struct form *s = &a->device[device];
-	const struct action *k = q->action;
+	const struct action_type *k = q->type;
 	const char *code = fields_value(q->answers, ANSWER_REQUEST);
 	struct request r;
 	if (fields_copy(out, q->answers, f) < 0)
@@ -118,7 +118,7 @@ int action_complete_request(const struct selection *a, unsigned device,
 						fields_text(out, "recipient_type"))
 					     == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
 	/* A statement that names somebody else meets no request, and the rules question it. */
-	if (!code && q->statement && !is_entrusted && names_other(out, k, &r))
+	if (!code && q->action->source != FROM_FORM && !is_entrusted && names_other(out, k, &r))
 		return 0;
 	/* The answers for a tray are for its devices that have no request. */
 	if (!code && !is_entrusted && *r.text[REQUEST_PERSON])
@@ -143,13 +143,4 @@ int household_give_fields(struct form *s, const struct fields *answers, struct f
 			return -1;
 	}
 	return 0;
-}
-
-const char *household_commune(const struct action_plan *p, unsigned device)
-{
-	const char *stated = fields_text(&p->statement->private, ANSWER_HOUSEHOLD_COMMUNE);
-	const struct fields *event = action_planned_event(p, device, PLANNED_MAIN);
-	if (strcmp(fields_text(event, "recipient_type"), "final_user") != 0)
-		return "";
-	return *stated ? stated : fields_text(&p->answers[device], ANSWER_HOUSEHOLD_COMMUNE);
 }

@@ -135,11 +135,12 @@ void action_deselect(struct selection *a, unsigned device)
 		(a->count - device) * sizeof *a->device);
 }
 
-void action_clear(struct selection *a)
+void selection_clear(struct selection *a)
 {
 	for (unsigned i = 0; i < a->count; i++)
 		form_clear(&a->device[i]);
 	free(a->device);
+	plan_clear(&a->plan);
 	fields_clear(&a->always);
 	fields_clear(&a->errors);
 	query_clear(&a->all);
@@ -171,7 +172,7 @@ const Trac__Event *selection_find_event(const struct form *s, const uint8_t id[E
 /* --- the questions --- */
 
 /* A device that will not come has the donor of its announcement. */
-static void give_up(struct form *s, const struct action *k)
+static void give_up(struct form *s, const struct action_type *k)
 {
 	const char *type = word_of(&trac__donor_type__descriptor, (int)s->known.place.donor_type,
 				   false);
@@ -190,7 +191,7 @@ static void give_up(struct form *s, const struct action *k)
 		fields_set(&s->given, "donor", s->known.place.donor, &ignored);
 }
 
-bool action_choose(struct selection *a, struct form *s, const struct action *k)
+bool action_choose(struct selection *a, struct form *s, const struct action_type *k)
 {
 	const struct kind *kind = action_kind(k);
 	struct fault ignored;

@@ -85,11 +85,11 @@ static int set_share(struct fields *event, const struct fields *whole, const cha
 	return fields_set(event, field, share, f);
 }
 
-static int add_repairs(struct answered_event one, const uint8_t request[EVENT_ID_SIZE],
-		       struct fields *event, struct answered_events *out, struct fault *f)
+static int plan_repairs(struct selection *a, unsigned device, const uint8_t request[EVENT_ID_SIZE],
+			struct fields *event, struct fault *f)
 {
-	const struct form *s = one.device;
-	char list[FORM_LINE_MAX + 1], *rest = list, id_text[2 * EVENT_ID_SIZE + 1];
+	const struct form *s = &a->device[device];
+	char list[FORM_LINE_MAX + 1], *rest = list;
 	uint8_t id[EVENT_ID_SIZE];
 	unsigned count = 1;
 	snprintf(list, sizeof list, "%s", fields_value(&s->event, "operation"));
@@ -97,11 +97,9 @@ static int add_repairs(struct answered_event one, const uint8_t request[EVENT_ID
 		count += *at == ',';
 	for (unsigned i = 0; i < count; i++) {
 		action_event_id(s, request, i, id);
-		hex_write(id_text, id, sizeof id);
 		if (fields_set(event, "operation", strsep(&rest, ","), f) < 0
-		    || fields_set(event, "id", id_text, f) < 0
 		    || set_share(event, &s->event, "minutes", i, count, f) < 0
-		    || answered_add(out, one, event, f) < 0)
+		    || plan_append(a, device, event, id, f) < 0)
 			return -1;
 		/* The fitted disk belongs to the first repair, which is that of the storage. */
 		fields_drop(event, "installed.component");
@@ -112,8 +110,8 @@ static int add_repairs(struct answered_event one, const uint8_t request[EVENT_ID
 	return 0;
 }
 
-int share_add(const struct selection *a, unsigned device, const uint8_t request[EVENT_ID_SIZE],
-	      struct answered_event one, struct answered_events *out, struct fault *f)
+int share_plan(struct selection *a, unsigned device, const uint8_t request[EVENT_ID_SIZE],
+	       struct fault *f)
 {
 	const struct form *s = &a->device[device];
 	struct fields event = { 0 };
@@ -122,8 +120,8 @@ int share_add(const struct selection *a, unsigned device, const uint8_t request[
 		rc = set_share(&event, &s->event, "weight_grams", device, a->count, f);
 	if (rc == 0)
 		rc = s->kind->tag == TRAC__EVENT__BODY_REPAIRED
-			     ? add_repairs(one, request, &event, out, f)
-			     : answered_add(out, one, &event, f);
+			     ? plan_repairs(a, device, request, &event, f)
+			     : plan_append(a, device, &event, nullptr, f);
 	fields_clear(&event);
 	return rc;
 }

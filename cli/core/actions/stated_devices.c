@@ -23,10 +23,10 @@ static const char *find_identifier(const struct fields *event)
 }
 
 /* The same serial number with another maker is another device. */
-static bool has_other_maker(const struct statement *s, const struct form *form,
+static bool has_other_maker(const struct action *s, const struct form *form,
 			    const struct form_known *known)
 {
-	const char *typed = fields_value(&s->event, "maker");
+	const char *typed = fields_value(&s->fields, "maker");
 	const char *maker = fields_value(&known->ident, "maker");
 	if (!typed || !known->candidates)
 		return false;
@@ -43,7 +43,7 @@ static int refuse_with_notes(struct selection *a, struct fault *f)
 	return fault_copy(f, FAULT_INPUT, text_end(&a->notes));
 }
 
-static int look_up(const struct selection *a, const struct statement *s, const struct form *form,
+static int look_up(const struct selection *a, const struct action *s, const struct form *form,
 		   struct form_known *known, struct fault *f)
 {
 	if (lookup_device(&a->context, form->typed, known, f) < 0)
@@ -64,12 +64,12 @@ static bool may_be_label_or_serial(const char *word)
 }
 
 /* If a field has the identifier, the form may stay closed, and the event is checked as it is. */
-static int open_form(struct selection *a, const struct statement *s, unsigned device,
-		     struct fault *f)
+static int open_form(struct selection *a, const struct action *s, unsigned device, struct fault *f)
 {
 	struct form *form = &a->device[device];
 	const bool is_word = s->devices.count > 0;
-	const char *identifier = is_word ? s->devices.at[device].value : find_identifier(&s->event);
+	const char *identifier = is_word ? s->devices.at[device].value
+					 : find_identifier(&s->fields);
 	struct form_known known;
 	if (!identifier || !form_identify(form, identifier, &a->notes))
 		return is_word ? refuse_with_notes(a, f) : 0;
@@ -83,7 +83,7 @@ static int open_form(struct selection *a, const struct statement *s, unsigned de
 			form->typed, form->typed);
 	if (!form->is_open || form->known.candidates || form->known.is_loose)
 		return 0;
-	if (may_be_label_or_serial(identifier) && fields_value(&s->event, "maker"))
+	if (may_be_label_or_serial(identifier) && fields_value(&s->fields, "maker"))
 		snprintf(form->typed_kind, sizeof form->typed_kind, "serial");
 	if (!form_name_new(form, &a->notes))
 		return is_word ? refuse_with_notes(a, f) : 0;
@@ -110,7 +110,7 @@ static bool looks_like_value(const char *word)
 	       || value_number("memory_bytes", word, &number, &ignored) == 0;
 }
 
-static bool fits_series(const struct statement *s, const char *word)
+static bool fits_series(const struct action *s, const char *word)
 {
 	const size_t size = strlen(word);
 	for (unsigned i = 0; i < s->devices.count; i++) {
@@ -122,7 +122,7 @@ static bool fits_series(const struct statement *s, const char *word)
 
 /* The rules question an unknown device, except in an arrival or a failed wipe, and after a
  * confirmation. */
-static int check_new_device(const struct statement *s, const struct form *form, const char *word,
+static int check_new_device(const struct action *s, const struct form *form, const char *word,
 			    struct fault *f)
 {
 	const bool is_disk = s->kind->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED;
@@ -154,14 +154,11 @@ static int check_distinct(const struct selection *a, unsigned device, struct fau
 	return 0;
 }
 
-int action_select_stated(struct selection *a, const struct statement *s, struct batch *b,
+int action_select_stated(struct selection *a, const struct action *s, struct batch *b,
 			 struct fault *f)
 {
 	selection_begin_stated(a, b);
 	selection_make_forms(a, s->devices.count ? s->devices.count : 1);
-	if (!s->action && s->is_complete && !s->description.count && !s->grade.count
-	    && !s->private.count)
-		return 0;
 	for (unsigned i = 0; s->devices.count > 1 && i < s->devices.count; i++)
 		batch_expect(b, s->devices.at[i].value);
 	for (unsigned i = 0; i < a->count; i++) {

@@ -238,7 +238,7 @@ static bool names_organisation(const struct fields *event)
 
 /* Returns the field that the word of an action states, if any. The kind data_erased implies no
  * success: a program that omits the result may have lost it. */
-static struct field find_meaning(const struct kind *k, const struct action *action)
+static struct field find_meaning(const struct kind *k, const struct action_type *action)
 {
 	if (k->tag == TRAC__EVENT__BODY_RECEIVED)
 		return (struct field){ "origin", "external" };
@@ -249,15 +249,15 @@ static struct field find_meaning(const struct kind *k, const struct action *acti
 	return (struct field){ "", "" };
 }
 
-bool action_implies(const struct kind *k, const struct action *action, const char *field)
+bool action_implies(const struct kind *k, const struct action_type *type, const char *field)
 {
-	return !strcmp(field, find_meaning(k, action).name) || k->tag == TRAC__EVENT__BODY_TESTED
-	       || (action && action->field && !strcmp(field, action->field));
+	return !strcmp(field, find_meaning(k, type).name) || k->tag == TRAC__EVENT__BODY_TESTED
+	       || (type && type->field && !strcmp(field, type->field));
 }
 
-static int add_meaning(struct form *form, const struct statement *s, struct fault *f)
+static int add_meaning(struct form *form, const struct action *s, struct fault *f)
 {
-	const struct field meaning = find_meaning(form->kind, s->action);
+	const struct field meaning = find_meaning(form->kind, s->type);
 	if (is_hand_back(&form->event) || names_organisation(&form->event))
 		return 0;
 	return add_absent(&form->event, meaning.name, meaning.value, f);
@@ -276,17 +276,17 @@ static bool is_cut_off(const struct selection *a)
 	return is;
 }
 
-static int choose_kind(struct selection *a, struct form *form, const struct action_request *q,
+static int choose_kind(struct selection *a, struct form *form, const struct planning *q,
 		       const struct fields *stated, struct fault *f)
 {
-	const struct kind *kind = action_kind(q->action);
+	const struct kind *kind = action_kind(q->type);
 	buffer_reset(&a->notes);
-	if (!action_choose(a, form, q->action))
+	if (!action_choose(a, form, q->type))
 		return fault_set(f, FAULT_INPUT,
 				 form->known.is_loose
 					 ? _("\"%s\" does not apply to %s, which is a loose disk")
 					 : _("\"%s\" does not apply to %s, which is a device"),
-				 q->statement->word, form->typed);
+				 q->action->word, form->typed);
 	if (form->known.is_loose)
 		return 0;
 	/* A device from a workshop that recorded no shipment is recorded as received. */
@@ -306,7 +306,7 @@ static int choose_kind(struct selection *a, struct form *form, const struct acti
 }
 
 static int add_identifiers(const struct selection *a, const struct form *form,
-			   const struct statement *s, struct fields *event, struct fault *f)
+			   const struct action *s, struct fields *event, struct fault *f)
 {
 	if (!a->lot && !s->devices.count)
 		return 0;
@@ -316,14 +316,14 @@ static int add_identifiers(const struct selection *a, const struct form *form,
 			       : form_keep_typed_number(form, event, f);
 	for (unsigned i = 0; i < form->known.ident.count; i++) {
 		const struct field *one = &form->known.ident.at[i];
-		if (!fields_value(&s->event, one->name)
+		if (!fields_value(&s->fields, one->name)
 		    && fields_add(event, one->name, one->value, f) < 0)
 			return -1;
 	}
 	return add_absent(event, "lot", a->lot, f);
 }
 
-static int add_history(struct form *form, const struct action_request *q, struct fault *f)
+static int add_history(struct form *form, const struct planning *q, struct fault *f)
 {
 	const Trac__Event *recorded = selection_find_event(form, q->id);
 	if (recorded && recorded->body_case == form->kind->tag) {
@@ -350,41 +350,28 @@ static int rename_old_disk(struct form *form, struct fault *f)
 	return 0;
 }
 
-/* A kind of event with all its details is recorded as it is written, at every entrance. */
-static bool is_written_in_full(const struct statement *s, const struct form *form)
-{
-	struct fields event = { 0 };
-	struct fault ignored;
-	const bool is_valid = !s->action && !s->devices.count
-			      && fields_copy(&event, &s->event, &ignored) == 0
-			      && add_all_absent(&event, &form->known.ident, &ignored) == 0
-			      && recording_is_complete(form->commune, &event);
-	fields_clear(&event);
-	return is_valid;
-}
-
-int stated_fill(struct selection *a, struct form *form, const struct action_request *q,
+int stated_fill(struct selection *a, struct form *form, const struct planning *q,
 		const struct fields *stated, struct fault *f)
 {
-	const bool is_literal = q->statement->is_complete || is_written_in_full(q->statement, form);
+	const bool is_literal = action_is_literal(q->action);
 	const bool uses_history = form->is_open && !is_literal;
 	const bool is_strict = q->batch->options.strictness == REFUSES_NOTICES;
-	form->kind = q->statement->kind;
+	form->kind = q->action->kind;
 	fields_clear(&form->event);
-	if (uses_history && q->action && choose_kind(a, form, q, stated, f) < 0)
+	if (uses_history && q->type && choose_kind(a, form, q, stated, f) < 0)
 		return -1;
 	if (fields_copy(&form->event, stated, f) < 0
 	    || fields_set(&form->event, "kind", form->kind->name, f) < 0
-	    || add_identifiers(a, form, q->statement, &form->event, f) < 0)
+	    || add_identifiers(a, form, q->action, &form->event, f) < 0)
 		return -1;
 	const char *need = fields_value(&form->event, "need");
 	if (need && !*need) /* The device serves no request. */
 		fields_drop(&form->event, "need");
 	if (is_literal)
-		return q->statement->action ? add_request(form, q->answers, f) : 0;
+		return q->action->type ? add_request(form, q->answers, f) : 0;
 	if (rename_old_disk(form, f) < 0)
 		return -1;
 	if ((uses_history && add_history(form, q, f) < 0) || add_test(form, is_strict, f) < 0)
 		return -1;
-	return is_strict ? 0 : add_meaning(form, q->statement, f);
+	return is_strict ? 0 : add_meaning(form, q->action, f);
 }

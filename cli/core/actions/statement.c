@@ -1,6 +1,4 @@
 /* Reads the words of a statement. */
-#include "cli/core/actions/statement.h"
-
 #include <stdio.h>
 #include <string.h>
 
@@ -11,9 +9,6 @@
 #include "proto/event/reflect.h"
 #include "proto/ident/form.h"
 #include "proto/input/value.h"
-
-const char statement_empty_result[] =
-	FAULT_WORDS("%1s is empty, and only a stated success counts. Write success or failure");
 
 /* --- fields --- */
 
@@ -68,7 +63,7 @@ bool statement_is_field(const char *name)
 
 /* Replaces the name with that of the field that it stands for with this value. Returns the field
  * that the name implies, as FIELD=VALUE, or "". */
-static const char *resolve_synonym(const struct statement *s, char name[FIELD_NAME_SIZE],
+static const char *resolve_synonym(const struct action *s, char name[FIELD_NAME_SIZE],
 				   const char *value)
 {
 	struct synonym synonym = synonym_find("field", s->kind->name, name);
@@ -77,7 +72,7 @@ static const char *resolve_synonym(const struct statement *s, char name[FIELD_NA
 	while (synonym_next(&synonym.meaning, field)) {
 		const ProtobufCEnumDescriptor *values = find_values(s->kind, field);
 		/* Only a listed value moves from one field of the event to another. */
-		if (is_own && (!values || fields_value(&s->event, field)))
+		if (is_own && (!values || fields_value(&s->fields, field)))
 			continue;
 		/* The last field takes an unknown value, so that the error lists its values. */
 		if (values && (is_own || *synonym.meaning) && !synonym_value(values, value))
@@ -89,12 +84,12 @@ static const char *resolve_synonym(const struct statement *s, char name[FIELD_NA
 }
 
 /* Returns the list to which a field belongs, and writes its name there. */
-static struct fields *find_destination(struct statement *s, char name[FIELD_NAME_SIZE])
+static struct fields *find_destination(struct action *s, char name[FIELD_NAME_SIZE])
 {
 	const struct kind *description = kind_by_tag(TRAC__EVENT__BODY_IDENTIFIED);
 	char described[FIELD_NAME_SIZE];
 	if (find_field(s->kind, name))
-		return &s->event;
+		return &s->fields;
 	if (!strcmp(name, STATED_DEVICE))
 		return &s->devices;
 	if (is_among(name, STATED_NOTE "," ANSWER_SHELF "," ANSWER_DUE))
@@ -108,18 +103,18 @@ static struct fields *find_destination(struct statement *s, char name[FIELD_NAME
 	}
 	if (field_typed(description, name, described, &(struct fault){ 0 }) < 0
 	    || !is_among(described, "device_type,model,year,cpu,memory,memory_bytes"))
-		return &s->event;
+		return &s->fields;
 	memcpy(name, described, sizeof described);
 	return &s->description;
 }
 
-static int add_implied_word(struct statement *s, const char *word, struct fault *f)
+static int add_implied_word(struct action *s, const char *word, struct fault *f)
 {
-	return *word ? fields_add_typed(&s->event, s->kind, word, f) : 0;
+	return *word ? fields_add_typed(&s->fields, s->kind, word, f) : 0;
 }
 
 /* Returns true for a function of a device in a test, or for several with commas between them. */
-static bool is_tested_function(const struct statement *s, const char *list)
+static bool is_tested_function(const struct action *s, const char *list)
 {
 	char one[FIELD_NAME_SIZE];
 	bool is_function = s->kind->tag == TRAC__EVENT__BODY_TESTED && *list;
@@ -137,7 +132,7 @@ static bool says_failed(const char *word)
 	       || !strcmp(synonym_find("field", "tested", word).meaning, STATED_FAILED);
 }
 
-int statement_add(struct statement *s, const char *typed, const char *value, struct fault *f)
+int action_add_field(struct action *s, const char *typed, const char *value, struct fault *f)
 {
 	char name[FIELD_NAME_SIZE], size[VALUE_OWN_SIZE];
 	if (strlen(typed) >= sizeof name)
@@ -145,9 +140,11 @@ int statement_add(struct statement *s, const char *typed, const char *value, str
 				 quote_text(typed).text);
 	if (is_confirmation(typed))
 		return warnings_read_codes(value, &s->confirmed, f);
+	if (!strcmp(typed, FIELD_REMARK))
+		return fields_add(&s->fields, typed, value, f);
 	/* keyboard=failed means failed=keyboard. */
 	if (is_tested_function(s, typed) && says_failed(value))
-		return fields_add(&s->event, STATED_FAILED, typed, f);
+		return fields_add(&s->fields, STATED_FAILED, typed, f);
 	if (is_tested_function(s, typed) && synonym_value(&trac__outcome__descriptor, value))
 		return fault_set(
 			f, FAULT_INPUT,
@@ -182,31 +179,34 @@ int statement_add(struct statement *s, const char *typed, const char *value, str
 
 /* --- the whole statement --- */
 
-static int begin(struct statement *s, const char *word, struct fault *f)
+static int begin(struct action *s, const char *word, struct fault *f)
 {
-	*s = (struct statement){ .word = word };
-	s->kind = statement_find_kind(word, &s->action, f);
+	s->source = FROM_WORDS;
+	s->kind = statement_find_kind(word, &s->type, f);
 	if (!s->kind)
 		return -1;
-	return fields_add(&s->event, "kind", kind_by_name(word) ? word : s->kind->name, f);
+	snprintf(s->word, sizeof s->word, "%s", word);
+	if (get_u64(s->id))
+		household_id(s->kind, s->id);
+	return fields_add(&s->fields, "kind", kind_by_name(word) ? word : s->kind->name, f);
 }
 
-static bool is_variant(const struct action *action, int value)
+static bool is_variant(const struct action_type *action, int value)
 {
 	return (action->id == ACTION_PASSED_ON && value == TRAC__RECIPIENT_TYPE__PUBLIC_BODY)
 	       || (action->id == ACTION_SOLD && value == TRAC__MODE__MARKET_SALE);
 }
 
 /* Adds the field that distinguishes the action from the others of its kind. */
-static int add_action_field(struct statement *s, struct fault *f)
+static int add_action_field(struct action *s, struct fault *f)
 {
-	const struct action *action = s->action;
+	const struct action_type *action = s->type;
 	if (!action || !action->field)
 		return 0;
 	const ProtobufCEnumDescriptor *values = find_values(s->kind, action->field);
-	const char *typed = fields_value(&s->event, action->field);
+	const char *typed = fields_value(&s->fields, action->field);
 	if (!typed)
-		return fields_add(&s->event, action->field, action->word, f);
+		return fields_add(&s->fields, action->field, action->word, f);
 	const int value = values ? word_value(values, typed) : 0;
 	if (values && (value == word_value(values, action->word) || is_variant(action, value)))
 		return 0;
@@ -217,7 +217,7 @@ static int add_action_field(struct statement *s, struct fault *f)
 }
 
 /* Refuses a field that identifies one item, or that could be meant for each device or for all. */
-static int check_shared_field(const struct statement *s, const char *name, struct fault *f)
+static int check_shared_field(const struct action *s, const char *name, struct fault *f)
 {
 	const char *field = value_own_field(name) ? value_own_field(name) : name;
 	if (!strcmp(field, "price_cents") && !s->has_unit_price)
@@ -233,10 +233,10 @@ static int check_shared_field(const struct statement *s, const char *name, struc
 	return 0;
 }
 
-static int finish(struct statement *s, struct fault *f)
+static int finish(struct action *s, struct fault *f)
 {
 	/* Two serial numbers would merge two devices. */
-	if (s->devices.count && fields_value(&s->event, "serial"))
+	if (s->devices.count && fields_value(&s->fields, "serial"))
 		return fault_set(f, FAULT_USAGE, "\"%s\" is not FIELD=VALUE",
 				 quote_text(s->devices.at->value).text);
 	if (s->devices.count > STATED_DEVICES_MAX)
@@ -245,8 +245,8 @@ static int finish(struct statement *s, struct fault *f)
 			"at most %d devices can be handled at once. Split them into smaller "
 			"groups",
 			STATED_DEVICES_MAX);
-	for (unsigned i = 0; s->devices.count > 1 && i < s->event.count; i++) {
-		if (check_shared_field(s, s->event.at[i].name, f) < 0)
+	for (unsigned i = 0; s->devices.count > 1 && i < s->fields.count; i++) {
+		if (check_shared_field(s, s->fields.at[i].name, f) < 0)
 			return -1;
 	}
 	if (add_implied_word(s, synonym_find("action", NULL, s->word).implied, f) < 0)
@@ -254,7 +254,7 @@ static int finish(struct statement *s, struct fault *f)
 	return add_action_field(s, f);
 }
 
-static bool is_named(const struct statement *s, const char *typed, const char *field)
+static bool is_named(const struct action *s, const char *typed, const char *field)
 {
 	char name[FIELD_NAME_SIZE];
 	return strlen(typed) < sizeof name
@@ -263,8 +263,7 @@ static bool is_named(const struct statement *s, const char *typed, const char *f
 }
 
 /* Beside a type of donor, the donor is a name even if it is a listed word, such as "mairie". */
-static int add_all(struct statement *s, const struct fields *all, const char *except,
-		   struct fault *f)
+static int add_all(struct action *s, const struct fields *all, const char *except, struct fault *f)
 {
 	bool has_donor_type = false;
 	int rc = 0;
@@ -273,23 +272,28 @@ static int add_all(struct statement *s, const struct fields *all, const char *ex
 	for (unsigned i = 0; rc == 0 && i < all->count; i++) {
 		const struct field *one = &all->at[i];
 		if (has_donor_type && is_named(s, one->name, "donor"))
-			rc = fields_add(&s->event, "donor", one->value, f);
+			rc = fields_add(&s->fields, "donor", one->value, f);
 		else if (strcmp(one->name, except) != 0)
-			rc = statement_add(s, one->name, one->value, f);
+			rc = action_add_field(s, one->name, one->value, f);
 	}
 	return rc < 0 ? -1 : finish(s, f);
 }
 
 /* An action implies its success only if the source has no place for a result. */
-static int check_result(const struct statement *s, const struct fields *empty, struct fault *f)
+static int check_result(const struct action *s, const struct fields *empty, struct fault *f)
 {
-	const char *result = fields_value(&s->event, "result");
+	const char *result = fields_value(&s->fields, "result");
 	bool has_place = result;
 	if (!find_field(s->kind, "result") || (result && result[strspn(result, " ")]))
 		return 0;
 	for (unsigned i = 0; empty && i < empty->count; i++)
 		has_place |= statement_is_result(empty->at[i].name);
-	return has_place ? fault_set(f, FAULT_INPUT, statement_empty_result, "result") : 0;
+	if (!has_place)
+		return 0;
+	fault_set(f, FAULT_INPUT,
+		  "%1s is empty, and only a stated success counts. Write success or failure",
+		  "result");
+	return fault_add_cause(f, CAUSE_EMPTY_RESULT);
 }
 
 const char *statement_action_key(const struct fields *fields)
@@ -297,10 +301,9 @@ const char *statement_action_key(const struct fields *fields)
 	return fields_value(fields, "kind") ? "kind" : "action";
 }
 
-int statement_read_fields(struct statement *s, const struct fields *fields, struct fault *f)
+int action_read_fields(struct action *s, const struct fields *fields, struct fault *f)
 {
 	const char *key = statement_action_key(fields);
-	*s = (struct statement){ 0 };
 	if (!fields_value(fields, key))
 		return fault_set(f, FAULT_INPUT,
 				 "the event's kind is missing: add the field \"kind\". Run trac "
@@ -314,10 +317,33 @@ int statement_read_fields(struct statement *s, const struct fields *fields, stru
 	return check_result(s, fields->empty, f);
 }
 
-void statement_clear(struct statement *s)
+struct action action_from_dialogue(const struct fields *answers, unsigned line)
+{
+	return (struct action){ FROM_DIALOGUE, action_of_event(answers), *answers, .line = line,
+				.kind = kind_by_name(fields_value(answers, "kind")) };
+}
+
+int action_count_row(struct hashtable *devices, const struct fields *row, struct fault *f)
+{
+	char device[TEXT_MAX + 1];
+	unsigned count = 0;
+	if (!recording_find_device(row, device))
+		return 0;
+	hashtable_add(devices, hash_text(device));
+	for (uint32_t i = devices->count - 1; i != HASHTABLE_END; i = hashtable_next(devices, i))
+		count++;
+	if (count <= DEVICE_ACTIONS_MAX)
+		return 0;
+	return fault_set(f, FAULT_LIMIT,
+			 "the device %s has more than %d events in this list. Check whether its "
+			 "number was copied down a column",
+			 device, DEVICE_ACTIONS_MAX);
+}
+
+void action_clear(struct action *s)
 {
 	fields_clear(&s->devices);
-	fields_clear(&s->event);
+	fields_clear(&s->fields);
 	fields_clear(&s->description);
 	fields_clear(&s->grade);
 	fields_clear(&s->inventory);
@@ -372,7 +398,7 @@ const char *statement_find_device_field(const char *word)
 }
 
 /* Refuses a word without a field, and names the fields that it may be a value of. */
-static int refuse_bare_word(const struct statement *s, const char *word, bool follows_text,
+static int refuse_bare_word(const struct action *s, const char *word, bool follows_text,
 			    struct fault *f)
 {
 	const char *field[2] = { 0 };
@@ -409,7 +435,7 @@ static int refuse_bare_word(const struct statement *s, const char *word, bool fo
 
 /* A word that follows a free text may be the rest of that text, so it is never interpreted.
  * `has_failed`: a word of the command says that the action failed. */
-static int name_bare_word(const struct statement *s, const char *word, const char *last_field,
+static int name_bare_word(const struct action *s, const char *word, const char *last_field,
 			  bool has_failed, struct fields *out, struct fault *f)
 {
 	const char *field[2];
@@ -428,8 +454,8 @@ static int name_bare_word(const struct statement *s, const char *word, const cha
 	return fields_add_text(out, STATED_DEVICE, word, f);
 }
 
-int statement_read_words(struct statement *s, const char *action, char *const *words, int count,
-			 struct fault *f)
+int action_read_words(struct action *s, const char *action, char *const *words, int count,
+		      struct fault *f)
 {
 	char name[FIELD_NAME_SIZE + 1];
 	const char *last_field = "";

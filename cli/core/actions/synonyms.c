@@ -55,9 +55,9 @@ bool statement_is_failure(const char *word)
 	return outcome && word_value(&trac__outcome__descriptor, outcome) != TRAC__OUTCOME__SUCCESS;
 }
 
-const struct action *action_typed(const char *word)
+const struct action_type *action_typed(const char *word)
 {
-	const struct action *a;
+	const struct action_type *a;
 	for (enum action_id id = 0; (a = action_get(id)); id++) {
 		if (word_is(word, activity_name(id)) || word_is(word, a->verb)
 		    || word_is(word, a->one))
@@ -96,7 +96,7 @@ static void refuse_action(const char *word, struct fault *f)
 	buffer_clear(&usual);
 }
 
-const struct kind *statement_find_kind(const char *word, const struct action **action,
+const struct kind *statement_find_kind(const char *word, const struct action_type **action,
 				       struct fault *f)
 {
 	const struct kind *kind = kind_by_name(word);

@@ -9,7 +9,7 @@
 #define ROW(name, event, group, ...) \
 	[ACTION_##name] = { ACTION_##name, TRAC__EVENT__BODY_##event, GROUP_##group, __VA_ARGS__ }
 
-static const struct action table[ACTIONS_WITH_FORM] = {
+static const struct action_type table[ACTIONS_WITH_FORM] = {
 	ROW(RECEIVED, RECEIVED, ARRIVAL, N_("Receive"), ngettext("Received", "Received"),
 	    .is_gift = true),
 	ROW(WIPED, DATA_ERASED, DISKS, N_("Wipe"), ngettext("Wiped", "Wiped")),
@@ -98,45 +98,45 @@ static const struct action table[ACTIONS_WITH_FORM] = {
 	    .field = "reason", .word = "replaced"),
 };
 
-const struct action *action_get(enum action_id id)
+const struct action_type *action_get(enum action_id id)
 {
 	return id < ACTIONS_WITH_FORM ? &table[id] : NULL;
 }
 
-const struct action *action_alternative(const struct action *action)
+const struct action_type *action_alternative(const struct action_type *action)
 {
 	/* The form of a declaration has the questions of the actions that it hosts. */
 	if (action->id == ACTION_READY || action->host == &table[ACTION_READY])
 		return NULL;
-	for (const struct action *a = table; a < table + ACTIONS_WITH_FORM; a++) {
+	for (const struct action_type *a = table; a < table + ACTIONS_WITH_FORM; a++) {
 		if (a->host == action)
 			return a;
 	}
 	return action->host;
 }
 
-const struct kind *action_kind(const struct action *action)
+const struct kind *action_kind(const struct action_type *action)
 {
 	return kind_by_tag(action->tag);
 }
 
-const struct action *action_named(const char *name)
+const struct action_type *action_named(const char *name)
 {
-	const struct action *found = action_get(activity_parse_name(name));
+	const struct action_type *found = action_get(activity_parse_name(name));
 	const struct kind *kind = kind_by_name(name);
 	for (enum action_id id = 0; !found && kind && id < ACTIONS_WITH_FORM; id++)
 		found = table[id].tag == kind->tag ? &table[id] : NULL;
 	return found;
 }
 
-const struct action *action_of_event(const struct fields *event)
+const struct action_type *action_of_event(const struct fields *event)
 {
 	const char *kind = fields_value(event, "kind");
 	if (is_hand_back(event))
 		return &table[ACTION_HANDED_BACK];
 	if (fields_are_reset(event))
 		return &table[ACTION_RESET];
-	for (const struct action *a = table; a < table + ACTIONS_WITH_FORM; a++) {
+	for (const struct action_type *a = table; a < table + ACTIONS_WITH_FORM; a++) {
 		const char *value = a->field ? fields_value(event, a->field) : NULL;
 		if (action_kind(a) == kind_by_name(kind)
 		    && (!a->field || (value && !strcmp(value, a->word))))
@@ -145,12 +145,12 @@ const struct action *action_of_event(const struct fields *event)
 	return action_named(kind);
 }
 
-bool action_takes_away(const struct action *action)
+bool action_takes_away(const struct action_type *action)
 {
 	return state_has_left(state_step(action_kind(action))->next);
 }
 
-bool action_has_delivery_note(const struct action *action)
+bool action_has_delivery_note(const struct action_type *action)
 {
 	return action->hands_over || action->id == ACTION_SENT;
 }

@@ -278,14 +278,34 @@ static int add_copy(struct copies *all, const Trac__Event *original, const struc
 						       : 0;
 	if (rc == 0 && is_real)
 		rc = read_private_data(home, original->id.data, a, &data, f);
-	all->batch->annex.private_data = &data;
-	all->batch->annex.keeps_request = !a->need && !(a->move && a->move->only)
-					  && !(a->changes && fields_value(a->changes, "need"));
-	if (rc == 0)
-		rc = batch_add_event(all->batch, &c->event, f);
-	all->batch->annex = (struct event_annex){ 0 };
+	const struct event_context context = {
+		.line = all->line,
+		.keeps_request = !a->need && !(a->move && a->move->only)
+				 && !(a->changes && fields_value(a->changes, "need")),
+		.private_data = &data,
+	};
+	Trac__Event *e = rc == 0 ? event_copy_checked(&c->event, f) : NULL;
 	unpack_free(whole);
-	return rc;
+	return e ? batch_add_event(all->batch, e, context, f) : -1;
+}
+
+int correction_add(struct batch *b, struct correction c, struct fault *f)
+{
+	char target[2 * EVENT_ID_SIZE + 1], replacement[2 * EVENT_ID_SIZE + 1];
+	struct field field[] = { { "kind", "corrected" },
+				 { "target", target },
+				 { "reason", c.replacement ? "incorrect_data" : "did_not_occur" },
+				 { "replacement", replacement } };
+	struct action a = { FROM_EVENT, .fields = { .count = c.replacement ? 4 : 3, .at = field },
+			    .line = c.line };
+	hex_write(target, c.target, EVENT_ID_SIZE);
+	if (c.replacement)
+		hex_write(replacement, c.replacement, EVENT_ID_SIZE);
+	if (c.id)
+		memcpy(a.id, c.id, EVENT_ID_SIZE);
+	if (c.is_derived && made_id_add_fields(b->id_name, &a.fields, &a.made, f) < 0)
+		return -1;
+	return batch_add_action(b, &a, f);
 }
 
 int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
@@ -301,7 +321,10 @@ int copies_add(struct copies *c, const Trac__Event *original, const struct amend
 	 * device. */
 	memcpy(correction, c->edit, EVENT_ID_SIZE);
 	put_u64(correction, get_u64(correction) ^ ++c->count);
-	return correction_add(c->batch, correction, original->id.data, is_link ? NULL : copy.id, f);
+	return correction_add(c->batch,
+			      (struct correction){ original->id.data, is_link ? NULL : copy.id,
+						   correction, .line = c->line },
+			      f);
 }
 
 int correction_set_request(const char *home, const Trac__Event *hand_over, const char *code,

@@ -26,6 +26,7 @@ struct amendment {
 
 struct copies {
 	struct batch *batch;
+	unsigned line;               /* of the row that causes them, or 0 */
 	uint8_t edit[EVENT_ID_SIZE]; /* This is the id of the device's first event in the edit. */
 	unsigned count;
 };
@@ -43,5 +44,14 @@ int copies_add(struct copies *c, const Trac__Event *original, const struct amend
 /* Renames the requests of the recipients that recorded corrections have renamed, given the ids of
  * their targets. */
 int requests_follow_names(const char *home, const struct buffer *targets, struct fault *f);
+
+struct correction {
+	const uint8_t *target;
+	const uint8_t *replacement; /* NULL if the target did not occur */
+	const uint8_t *id;          /* NULL for a new one */
+	unsigned line;
+	bool is_derived; /* Its id follows from its fields, so that a repetition records nothing. */
+};
+int correction_add(struct batch *b, struct correction c, struct fault *f);
 
 #endif

@@ -522,7 +522,7 @@ int edit_open(struct edit *e, struct selection *a, const struct fields *answers,
 
 void edit_close(struct edit *e)
 {
-	action_clear(&e->other);
+	selection_clear(&e->other);
 	json_decref(e->effects);
 	e->effects = NULL;
 }

@@ -84,6 +84,6 @@ struct move edit_move(const struct edit *e, const struct form *s);
 /* Finds the effects of a checked edit, and records nothing. */
 int edit_try(struct edit *e, struct fault *f);
 /* Records the changes as one action. Devices without a change are dropped from e->act. */
-int edit_record(struct edit *e, const struct action_request *q, struct fault *f);
+int edit_record(struct edit *e, const struct action *q, struct fault *f);
 
 #endif

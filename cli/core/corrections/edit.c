@@ -185,8 +185,7 @@ static void list_kept_reports(const struct edit *e, struct correction_result *r)
 static int record_device_edit(struct edit *e, const struct correction_request *q,
 			      struct fields *answers, struct correction_result *r, struct fault *f)
 {
-	struct action_request request = { action_get(ACTION_EDITED), .answers = answers,
-					  .worker = q->worker };
+	struct action request = { FROM_FORM, action_get(ACTION_EDITED), .worker = q->worker };
 	char id[2 * EVENT_ID_SIZE + 1];
 	if (e->joins && !q->merges)
 		return fault_set(
@@ -196,6 +195,7 @@ static int record_device_edit(struct edit *e, const struct correction_request *q
 			quote_text(r->current).text);
 	if (e->joins && fields_add(answers, ANSWER_CONFIRMED, edit_new_number(e), f) < 0)
 		return -1;
+	request.fields = *answers;
 	e->consent = q->consent;
 	e->no_names = q->no_names;
 	random_event_id(clock_now_ms(), request.id);
@@ -250,7 +250,7 @@ static int edit_device(const struct correction_request *q, const char *device, c
 	if (rc == 0 && json_array_size(r->changes))
 		rc = record_device_edit(&e, q, &answers, r, f);
 	edit_close(&e);
-	action_clear(&a);
+	selection_clear(&a);
 	fields_clear(&answers);
 	return rc;
 }
@@ -651,7 +651,7 @@ static int move_event(struct target *t, const struct correction_request *q,
 	int rc = action_select(&other, &q->by, &q->changes->at->value, 1, f);
 	if (rc == 0)
 		rc = move_to(t, q, other.device, r, f);
-	action_clear(&other);
+	selection_clear(&other);
 	return rc;
 }
 
@@ -764,7 +764,7 @@ static int edit_target(const struct correction_request *q, struct correction_res
 		       struct fault *f)
 {
 	int rc = try_edit(q, out, f);
-	for (unsigned n = 1; rc < 0 && fault_is(f, batch_overtaken) && n < ATTEMPTS_MAX; n++) {
+	for (unsigned n = 1; rc < 0 && f->about.causes & CAUSE_OVERTAKEN && n < ATTEMPTS_MAX; n++) {
 		correction_clear(out);
 		result_begin(out);
 		rc = try_edit(q, out, f);

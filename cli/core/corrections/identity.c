@@ -120,7 +120,7 @@ static int select_other(struct edit *e, const char *number, const char *maker, s
 	context.thing = "device";
 	context.maker = maker;
 	snprintf(typed, sizeof typed, "%s=%s", edit_name(e->number), number);
-	action_clear(&e->other);
+	selection_clear(&e->other);
 	return action_select(&e->other, &context, (char *const[]){ typed }, 1, f);
 }
 
@@ -182,7 +182,7 @@ int identity_look_up(struct edit *e, struct fault *f)
 		return -1;
 	const bool is_renumbered = e->changed[e->number];
 	if (!is_renumbered)
-		action_clear(&e->other);
+		selection_clear(&e->other);
 	if (!is_renumbered && identity_change(e, s) != IDENTITY_KEPT) {
 		const struct ident serial = identity_new(e, s);
 		if (select_other(e, serial.value, serial.scope, f) < 0)

@@ -80,7 +80,7 @@ static bool has_related_id(const Trac__Event *a, const Trac__Event *b)
 	return a->id.len == EVENT_ID_SIZE && b->id.len == EVENT_ID_SIZE
 	       && !memcmp(left, right, COPY_ID_HEAD) && get_u32(left + TAIL) > UINT8_MAX
 	       && get_u32(left + TAIL) == get_u32(right + TAIL)
-	       && (left[LAST] ^ right[LAST]) < PLANNED_COUNT;
+	       && (left[LAST] ^ right[LAST]) < ACTION_EVENTS_MAX;
 }
 
 bool move_is_companion(const struct life_line *line, const struct life_line *other)

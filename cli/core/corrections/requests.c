@@ -17,15 +17,13 @@
 int correction_release_device(const struct action_context *by, const char *worker, char *device,
 			      struct fault *f)
 {
-	struct action_request q = { .action = action_get(ACTION_UNRESERVED),
-				    .answers = &(const struct fields){ 0 },
-				    .worker = worker };
 	struct selection a;
+	struct action q = { FROM_FORM, action_get(ACTION_UNRESERVED), .selection = &a,
+			    .worker = worker };
 	random_event_id(clock_now_ms(), q.id);
-	int rc = action_select(&a, by, &device, 1, f);
-	if (rc == 0)
-		rc = action_record(&a, &q, f);
-	action_clear(&a);
+	const int rc = action_select(&a, by, &device, 1, f) < 0 ? -1
+								: selection_submit(&q, false, f);
+	selection_clear(&a);
 	return rc;
 }
 

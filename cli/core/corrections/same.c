@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "cli/core/corrections/internal.h"
-#include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/messages.h"
@@ -17,18 +16,14 @@
 int same_add(struct batch *b, const struct ident *a, const struct ident *other, bool one,
 	     struct fault *f)
 {
-	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
-	struct fields l = { 0 };
+	struct action link = { .source = FROM_EVENT };
 	if (!*b->commune)
 		return fault_set(f, FAULT_CONFIG, "this node has no commune (municipality), which "
 						  "every event needs. In tracd.conf, set commune "
 						  "to the INSEE code of the workshop's "
 						  "municipality");
-	random_event_id(d.now_ms, d.id);
-	int rc = identity_add_link(&l, a, other, one, f);
-	if (rc == 0)
-		rc = batch_add(b, &l, &d, 0, f);
-	fields_clear(&l);
+	const int rc = identity_add_link(&link.fields, a, other, one, f) < 0 ? -1 : batch_add_action(b, &link, f);
+	action_clear(&link);
 	return rc;
 }
 
@@ -84,7 +79,7 @@ static int same_send(struct batch *b, const struct named n[2], bool one, struct 
 {
 	if (same_add(b, &n[0].ident, &n[1].ident, one, f) == 0 && batch_send(b, f) == 0)
 		return 0;
-	if (!b->result.refused.text[WARNING_NOT_COUNTED])
+	if (!(f->about.codes & WARNING_BIT(WARNING_NOT_COUNTED)))
 		return -1;
 	return fault_set(f, FAULT_REFUSED, "nothing was recorded, because another workshop keeps "
 					   "one of these devices. Check both identifiers. If they "

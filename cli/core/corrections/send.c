@@ -34,10 +34,17 @@ static int64_t find_time(const struct life *l, const struct life_input *correcte
 
 struct sending {
 	struct batch batch;
-	struct defaults defaults;
 	const uint8_t *act;
 	struct copies copies;
 };
+
+static int add_event(struct sending *to, const struct fields *event,
+		     const struct placement *placement, struct fault *f)
+{
+	return batch_add_action(
+		&to->batch,
+		&(struct action){ FROM_EVENT, .fields = *event, .placement = placement }, f);
+}
 
 static int set_known(struct fields *l, const char *name, const char *value, struct fault *f)
 {
@@ -115,8 +122,7 @@ static int send_link(const struct edit *e, const struct form *s, struct sending 
 		&& add_id(&link, "evidence", s, to->act, ID_IDENTIFIED, f) == 0
 		&& add_id(&link, "id", s, to->act, ID_LINK, f) == 0
 		&& (!has_new_board || fields_add(&link, "mainboard", "yes", f) == 0);
-	const int rc = is_complete ? batch_add(&to->batch, &link, &to->defaults, 0, f) : -1;
-	to->defaults.now_ms++;
+	const int rc = is_complete ? add_event(to, &link, NULL, f) : -1;
 	fields_clear(&link);
 	return rc;
 }
@@ -295,8 +301,7 @@ static int send_disk_count(const struct edit *e, const struct form *s, struct se
 	else if (rc == 0)
 		rc = form_add_date(&event, arrival->time_ms + 1, event_zone(arrival), f);
 	if (rc == 0)
-		rc = batch_add(&to->batch, &event, &to->defaults, 0, f);
-	to->defaults.now_ms++;
+		rc = add_event(to, &event, NULL, f);
 	fields_clear(&event);
 	return rc;
 }
@@ -304,20 +309,16 @@ static int send_disk_count(const struct edit *e, const struct form *s, struct se
 static int send_device(const struct edit *e, struct form *s, struct sending *to, struct fault *f)
 {
 	struct edit_values present;
-	struct private_data data = { 0 };
-	if (edit_read_present(e->act, s, &present, &data.placement, f) < 0)
+	struct placement placement = { 0 };
+	if (edit_read_present(e->act, s, &present, &placement, f) < 0)
 		return -1;
 	if (!edit_has_change(e, s, &present))
 		return 0;
 	if (make_identified(e, s, &present, to->act, f) < 0)
 		return -1;
-	change_placement(e, s, edit_is_changed(e, s, &present, EDIT_DUE), &data.placement);
-	if (!edit_is_untyped(e, &present)) {
-		to->batch.annex.private_data = &data;
-		if (batch_add(&to->batch, &s->event, &to->defaults, 0, f) < 0)
-			return -1;
-	}
-	to->defaults.now_ms++;
+	change_placement(e, s, edit_is_changed(e, s, &present, EDIT_DUE), &placement);
+	if (!edit_is_untyped(e, &present) && add_event(to, &s->event, &placement, f) < 0)
+		return -1;
 	if (identity_change(e, s) == IDENTITY_LINKED && send_link(e, s, to, f) < 0)
 		return -1;
 	if (edit_is_changed(e, s, &present, EDIT_DISKS) && !disk_count_find(s).own
@@ -408,7 +409,6 @@ static int send_edit(struct edit *e, const uint8_t id[EVENT_ID_SIZE],
 		to->batch.options.confirmed |= WARNING_BIT(WARNING_ALREADY_HERE)
 					       | WARNING_BIT(WARNING_REPEATED);
 	to->act = id;
-	to->defaults = (struct defaults){ .now_ms = clock_now_ms(), .commune = to->batch.commune };
 	to->copies = (struct copies){ .batch = &to->batch };
 	if (commit)
 		activity_commit_begin(commit, &to->batch);
@@ -434,14 +434,15 @@ int edit_try(struct edit *e, struct fault *f)
 	return send_edit(e, action_now().id, NULL, f);
 }
 
-int edit_record(struct edit *e, const struct action_request *q, struct fault *f)
+int edit_record(struct edit *e, const struct action *q, struct fault *f)
 {
-	struct action_request plain = *q;
+	struct action plain = *q;
 	char id[2 * EVENT_ID_SIZE + 1];
-	if (edit_check(e, q->answers, f) < 0 || drop_unchanged(e, f) < 0)
+	if (edit_check(e, &q->fields, f) < 0 || drop_unchanged(e, f) < 0)
 		return -1;
-	plain.answers = &(const struct fields){ 0 };
+	plain.fields = (struct fields){ 0 };
+	plain.selection = e->act;
 	fields_clear(&e->act->device->event); /* A dry run has left its event there. */
-	struct activity_commit commit = action_prepare_commit(e->act, &plain, id);
+	struct activity_commit commit = action_prepare_commit(&plain, id);
 	return send_edit(e, q->id, &commit, f);
 }

@@ -65,21 +65,20 @@ static int describe_disk(const struct view *v, const struct dispute *d, struct f
 
 static int record(struct batch *b, const struct view *v, const struct dispute *d, struct fault *f)
 {
-	struct defaults defaults = { .commune = b->commune, .now_ms = clock_now_ms() };
 	const struct life_line *wrong = d->line->loose_disk ? NULL : dispute_contradicted(d);
-	struct fields event = { 0 };
-	uint8_t correction[EVENT_ID_SIZE];
-	random_event_id(defaults.now_ms, defaults.id);
-	random_event_id(defaults.now_ms, correction);
-	int rc = d->line->loose_disk ? describe_disk(v, d, &event, f)
-				     : describe_device(d, &event, f);
+	struct action a = { .source = FROM_EVENT };
+	random_event_id(clock_now_ms(), a.id);
+	int rc = d->line->loose_disk ? describe_disk(v, d, &a.fields, f)
+				     : describe_device(d, &a.fields, f);
 	if (rc == 0)
-		rc = fields_add(&event, "recipient", d->line->input->author, f);
+		rc = fields_add(&a.fields, "recipient", d->line->input->author, f);
 	if (rc == 0)
-		rc = batch_add(b, &event, &defaults, 0, f);
-	fields_clear(&event);
+		rc = batch_add_action(b, &a, f);
+	action_clear(&a);
 	if (rc == 0 && wrong)
-		rc = correction_add(b, correction, wrong->input->event->id.data, defaults.id, f);
+		rc = correction_add(
+			b, (struct correction){ wrong->input->event->id.data, .replacement = a.id },
+			f);
 	return rc < 0 ? -1 : batch_send(b, f);
 }
 

@@ -57,7 +57,7 @@ static int correct_versions(struct undoing *u, struct fault *f)
 		const uint8_t *target = u->versions.data + at;
 		uint8_t id[EVENT_ID_SIZE];
 		derive_correction_id(u, target, id);
-		rc = correction_add(&u->batch, id, target, NULL, f);
+		rc = correction_add(&u->batch, (struct correction){ target, .id = id }, f);
 	}
 	buffer_reset(&u->versions);
 	u->is_standing = false;

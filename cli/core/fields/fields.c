@@ -334,7 +334,7 @@ static int set_date(struct draft *d, const struct fields *l, const struct defaul
 static bool is_ours(const char *name)
 {
 	return !strcmp(name, "kind") || !strcmp(name, "date") || !strcmp(name, "zone")
-	       || !strcmp(name, FIELD_CONFIRM);
+	       || !strcmp(name, FIELD_CONFIRM) || !strcmp(name, FIELD_REMARK);
 }
 
 /* What an event says for this field: for the name of a person, a code. */
@@ -511,13 +511,6 @@ static int refuse_size(const struct fields *l, struct fault *f)
 			ENTRY_SIZE_MAX);
 	return fault_set(f, FAULT_INPUT, "%1s \"%s\": %s", longest->name,
 			 quote_text(longest->value).text, text_refusal("value", longest->value));
-}
-
-struct defaults defaults_with_id(const uint8_t id[EVENT_ID_SIZE])
-{
-	struct defaults d = { 0 };
-	memcpy(d.id, id, sizeof d.id);
-	return d;
 }
 
 int fields_event(const struct fields *l, const struct defaults *by, struct buffer *out,

@@ -77,6 +77,9 @@ bool reset_implies(const char *field);
 /* Any event may have this field, with the codes of the warnings that are confirmed. It is not
  * signed. */
 #define FIELD_CONFIRM "confirm"
+/* Any event may have this field several times, with a note that a list has about its device. It is
+ * not signed. */
+#define FIELD_REMARK "imported_note"
 
 /* Whether a person asks for a new one: "new" or "nouveau". */
 bool says_new(const char *typed);
@@ -104,11 +107,9 @@ struct defaults {
 	bool needs_details;        /* An event that lacks a detail is refused. */
 	bool is_copy;              /* The event comes from a log, so it may lack a mode. */
 	uint8_t id[EVENT_ID_SIZE]; /* id of the event */
-	unsigned given;            /* Given bits (control.proto), set by given_id_resolve() */
 	const struct coder *coder; /* NULL: the event is only tried, and names nobody */
 };
 
-struct defaults defaults_with_id(const uint8_t id[EVENT_ID_SIZE]);
 
 /*
  * Builds the event, checks it with event_checked() and appends it to out. The field

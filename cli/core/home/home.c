@@ -349,11 +349,10 @@ void home_commune(const char *home, char out[COMMUNE_SIZE + 1])
 
 bool home_blame_settings(const char *home, struct fault *f)
 {
-	char field[sizeof "commune"];
 	struct member m;
 	struct fault why;
-	if (f->code != FAULT_INPUT || !fault_field(f, field, sizeof field) ||
-	    strcmp(field, "commune") != 0 || home_member_read(home, &m, &why) == 0)
+	if (f->code != FAULT_INPUT || strcmp(f->about.field, "commune") != 0
+	    || home_member_read(home, &m, &why) == 0)
 		return false;
 	/* The node is still to be created, so the commune was an option. */
 	const enum home_state state = home_state(home);

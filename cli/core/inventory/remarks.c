@@ -61,42 +61,6 @@ int remark_check(const char *text, struct fault *f)
 	return 0;
 }
 
-/* An erasure overwrites a name with x. The rest of the note shows that a text is its original. */
-static int find_erased_form(void *note, const struct note_row *row, struct fault *f)
-{
-	const char **text = note, *erased = strstr(row->text, "xxx");
-	const char *last = strrchr(row->text, ' ');
-	(void)f;
-	if (*text && erased && !strncmp(*text, row->text, (size_t)(erased - row->text))
-	    && (!last || strstr(last, "xx") || strstr(*text, last)))
-		*text = NULL;
-	return 0;
-}
-
-static int add_all(struct private_db *db, const struct remark *more, unsigned count,
-		   struct fault *f)
-{
-	for (const struct remark *one = more; one < more + count; one++) {
-		struct note_row row = { 0, one->day, one->ident, one->text };
-		if (remark_check(one->text, f) < 0
-		    || (one->is_imported
-			&& notes_select(db, one->ident, find_erased_form, &row.text, f) < 0)
-		    || (row.text && notes_add(db, &row, f) < 0))
-			return -1;
-	}
-	return 0;
-}
-
-int remarks_add(const char *home, const struct remark *more, unsigned count, struct fault *f)
-{
-	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
-	int rc = db ? private_begin(db, f) : -1;
-	if (rc == 0)
-		rc = private_end(db, add_all(db, more, count, f), f);
-	private_close(db);
-	return rc;
-}
-
 int remarks_remove(const char *home, const struct remark *gone, struct fault *f)
 {
 	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
@@ -130,9 +94,13 @@ int device_remark_add(const char *home, const struct view *v, const char *text, 
 						  "trac show finds",
 				 v->bundle.message->query);
 	civil_format(now_ms, clock_zone(now_ms), day);
-	struct remark note = { .ident = (char *)one->ident[at].value, .text = (char *)text };
-	memcpy(note.day, day, sizeof note.day - 1);
-	return remarks_add(home, &note, 1, f);
+	day[strlen("2027-01-15")] = '\0';
+	if (remark_check(text, f) < 0)
+		return -1;
+	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
+	const int rc = db ? notes_add(db, &(struct note_row){ 0, day, one->ident[at].value, text }, f) : -1;
+	private_close(db);
+	return rc;
 }
 
 int device_remark_remove(const char *home, const struct view *v, const char *number,

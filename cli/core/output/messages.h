@@ -40,6 +40,8 @@
 	FAULT_WORDS("the file does not identify its device: it has no serial number, UUID, IMEI " \
 		    "or motherboard serial. Accept the file in trac review, and enter the " \
 		    "device's serial number")
+#define MESSAGE_NOT_CHECKED \
+	N_("tracd is not running, so the histories of the devices were not checked.\n")
 #define MESSAGE_SIMILAR_SERIAL \
 	FAULT_WORDS("the imported serial number %.60s resembles %.60s, which was typed by hand " \
 		    "earlier. Whether or not they are the same device, first accept this item " \

@@ -148,22 +148,6 @@ static int erase_rows(const struct erase_files *e, struct private_db *db, struct
 	return private_end(db, rc < 0 ? -1 : mentions_erase(db, e->name, f), f);
 }
 
-/* An import in progress holds review items in memory, and would save the name again. If any item
- * changes, the lock of the review list is therefore needed. */
-static int erase_database(const struct erase_files *e, struct private_db *db, struct fault *f)
-{
-	struct mentions items;
-	struct waiting w;
-	int rc = mentions_find(db, MENTION_REVIEW_ITEM, e->name, name_occurs, &items, f);
-	const bool needs_lock = items.count + e->cut > 0;
-	mentions_clear(&items);
-	if (rc < 0 || !needs_lock)
-		return rc < 0 ? -1 : erase_rows(e, db, f);
-	rc = waiting_open(&w, e->home, true, f) < 0 ? -1 : erase_rows(e, db, f);
-	waiting_close(&w);
-	return rc;
-}
-
 /* A PDF cannot be edited, so one in the inbox that contains the name is deleted. */
 static int look_inbox_pdf(struct erase_files *e, struct private_db *db, bool cut, struct fault *f)
 {
@@ -216,7 +200,7 @@ static int look_database(struct erase_files *e, bool cut, struct fault *f)
 {
 	struct private_db *db = private_open(e->home, cut ? PRIVATE_WRITE : PRIVATE_READ, f);
 	const int rows = !db || look_inbox_pdf(e, db, cut, f) < 0 ? -1
-		: cut ? erase_database(e, db, f) : mentions_each(db, e->name, add_mention, e, f);
+		: cut ? erase_rows(e, db, f) : mentions_each(db, e->name, add_mention, e, f);
 	private_close(db);
 	e->places += rows > 0 ? (unsigned)rows : 0;
 	return rows < 0 ? -1 : 0;

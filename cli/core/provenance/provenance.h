@@ -120,8 +120,8 @@ void view_clear(struct view *v);
  * event cites only a hash, which anyone can invent. */
 int view_find_missing_reports(struct view *v, struct fault *f);
 
-/* Completes a view that has only its home, its reach and the inputs of its history, as if a lookup
- * of that identifier had found them. They have no entry. */
+/* Completes a view that has only its home, its reach and a computed history, as if a lookup of
+ * that identifier had found its events. They have no entry. */
 int view_adopt_history(struct view *v, const char *identifier, struct member_log *members,
 		       struct fault *f);
 

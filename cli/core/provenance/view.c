@@ -189,12 +189,17 @@ void view_decode(struct view *v)
 	v->is_decoded = true;
 }
 
-static void compute(struct view *v)
+static void show_history(struct view *v)
 {
-	history_compute(&v->history);
 	v->input = v->history.input;
 	v->lives = v->history.lives;
 	v->parts = v->history.parts;
+}
+
+static void compute(struct view *v)
+{
+	history_compute(&v->history);
+	show_history(v);
 	for (unsigned i = 0; v->entry && i < v->count; i++) {
 		const char *lot = v->event[i]->lot;
 		const struct span logged = v->entry[i]->bytes;
@@ -250,7 +255,7 @@ int view_adopt_history(struct view *v, const char *identifier, struct member_log
 		v->event[v->count] = (Trac__Event *)v->history.input[v->count].event;
 	if (!v->bundle.message)
 		return -1;
-	compute(v);
+	show_history(v);
 	view_ask(v);
 	return 0;
 }

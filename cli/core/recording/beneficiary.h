@@ -22,4 +22,9 @@ int beneficiary_fields(struct client *c, struct fields *l, const uint8_t default
 /* Deletes a newly drawn token after its event was refused, unless another event has that id. */
 void beneficiary_undo(struct client *c, const struct beneficiary *b);
 
+/* Destroys the keys that link events to a beneficiary's token. Returns their number, or -1. */
+int beneficiary_forget(const char *home, const char *text, struct fault *f);
+/* Returns the reply that lists the events of a token, or NULL. */
+Trac__Reply *beneficiary_events(const char *home, const char *text, struct fault *f);
+
 #endif

@@ -175,8 +175,6 @@ static void compare_device(struct batch *b, const char *name, json_t *names,
 	struct history before = { 0 }, after = { 0 };
 	event_set_fold(&q->events, name, q->first_unsent, &before);
 	event_set_fold(&q->events, name, EVENT_SET_ALL, &after);
-	lives_prefer(&before.lives, b->member);
-	lives_prefer(&after.lives, b->member);
 	add_neighbours(names, &before, name);
 	add_neighbours(names, &after, name);
 	claims_compare(lost, b->member, name, &before, &after);

@@ -10,6 +10,7 @@
 #include "proto/history/history.h"
 #include "proto/wire/unpack.h"
 #include "store/private/requests.h"
+#include "store/private/topics.h"
 
 /* The most events with an IMEI that one search reaches by another identifier. Thousands of phones
  * may share a serial number. */
@@ -51,7 +52,8 @@ void event_set_reset(struct event_set *s)
 	hashtable_clear(&s->asked_here);
 	hashtable_clear(&s->asked_hubs);
 	member_log_release(s->members);
-	*s = (struct event_set){ .authors = s->authors };
+	readings_clear(&s->readings);
+	*s = (struct event_set){ .authors = s->authors, .member = s->member };
 }
 
 void event_set_clear(struct event_set *s)
@@ -73,45 +75,33 @@ static void add_key(struct event_set *s, uint64_t hash)
 	const uint32_t number = (uint32_t)(s->items.used / sizeof(struct item));
 	write_bytes(&s->key_items, &number, sizeof number);
 	hashtable_add(&s->by_key, hash);
-}
-
-/* The name of a lot may equal an identifier. */
-static uint64_t hash_key(enum event_key type, const void *key, size_t size)
-{
-	return hash_data(key, size) ^ (type == KEY_LOT);
+	if (s->unsent_count)
+		readings_limit(&s->readings, hash, s->unsent_count - 1);
 }
 
 static void index_key(void *set, enum event_key type, const void *key, size_t size)
 {
 	if (is_link(type))
-		add_key(set, hash_key(type, key, size));
+		add_key(set, topic_of_key(type, key, size));
 }
 
 static void index_lot(void *set, enum event_key type, const void *key, size_t size)
 {
 	if (type == KEY_LOT)
-		add_key(set, hash_key(type, key, size));
+		add_key(set, topic_of_key(type, key, size));
 }
 
 static void index_listed(void *set, enum event_key type, const void *key, size_t size)
 {
 	if (type == KEY_ANNOUNCED)
-		add_key(set, hash_key(type, key, size));
-}
-
-static uint64_t hash_request(const char *code)
-{
-	return ~hash_text(code);
+		add_key(set, topic_of_key(type, key, size));
 }
 
 static void index_request(struct event_set *s, const Trac__Event *e)
 {
-	char code[REQUEST_CODE_SIZE];
 	const char *need = request_read_step(e, &(struct request_step){ 0 });
-	if (!need)
-		return;
-	request_code(need, code);
-	add_key(s, hash_request(code));
+	if (need)
+		add_key(s, topic_of_request(need));
 }
 
 /* Returns true for the announcement of a lot or of a list that raises the required erasure. */
@@ -159,10 +149,12 @@ static int add(struct event_set *s, const struct life_input *input, struct fault
 	return buffer_check(fullest, FAULT_WORDS("the list"), f);
 }
 
-int event_set_add_unsent(struct event_set *s, const Trac__Event *e, const char *member,
-			 struct fault *f)
+/* A correction applies together with its replacement, which has a lower number. */
+int event_set_add_unsent(struct event_set *s, const Trac__Event *e, struct fault *f)
 {
-	const struct life_input input = history_pending(e, member, s->unsent_count++);
+	const struct life_input input = history_pending(e, s->member, s->unsent_count++);
+	if (e->body_case == TRAC__EVENT__BODY_CORRECTED)
+		readings_drop_all(&s->readings);
 	return add(s, &input, f);
 }
 
@@ -176,6 +168,7 @@ void event_set_drop_unsent(struct event_set *s, uint32_t first)
 		s->unsent_count--;
 	}
 	s->unsent_count = first;
+	readings_drop(&s->readings, first);
 }
 
 /* Returns the item with that id and the lowest index from `least` on. `author` may be NULL. */
@@ -200,13 +193,14 @@ void event_set_hide(struct event_set *s, const uint8_t id[EVENT_ID_SIZE], uint32
 	struct item *item = (struct item *)find_by_id(s, id, NULL, INDEX_PENDING + number);
 	if (item && item->input.index == INDEX_PENDING + number)
 		item->is_hidden = true;
+	readings_drop_all(&s->readings);
 }
 
 /* Returns the next unsent event after that index which names the request, or NULL. */
 static const struct item *find_step(const struct event_set *s, const char *code, uint64_t after)
 {
 	const struct item *next = NULL;
-	uint32_t key = hashtable_find(&s->by_key, hash_request(code));
+	uint32_t key = hashtable_find(&s->by_key, topic_of_request(code));
 	for (; key != HASHTABLE_END; key = hashtable_next(&s->by_key, key)) {
 		const struct item *item = item_of_key(s, key);
 		if (item->input.index > after && find_by_id(s, item->id, item->author, 0) == item
@@ -216,10 +210,12 @@ static const struct item *find_step(const struct event_set *s, const char *code,
 	return next;
 }
 
-void event_set_each_step(const struct event_set *s, const char *code, uint32_t limit,
+void event_set_each_step(struct event_set *s, const char *code, uint32_t limit,
 			 void (*visit)(void *ctx, const Trac__Event *e), void *ctx)
 {
 	struct fault ignored; /* The bytes were an event when they were added. */
+	readings_add_topic(&s->readings, READER_NONE, topic_of_request(code));
+	readings_add_topic(&s->readings, READER_NONE, TOPIC_ANY_REQUEST);
 	for (const struct item *item = find_step(s, code, INDEX_PENDING - 1);
 	     item && item->input.index - INDEX_PENDING < limit;
 	     item = find_step(s, code, item->input.index)) {
@@ -242,6 +238,7 @@ static int add_recorded(struct event_set *s, const struct view *v, struct fault 
 	member_log_release(s->members);
 	s->members = member_log_share(v->bundle.shared);
 	s->reach = v->reach;
+	const size_t before = s->items.used;
 	for (const struct life_input *input = v->input; input < v->input + v->count; input++) {
 		const ProtobufCBinaryData *id = &input->event->id;
 		const struct item *known = id->len == EVENT_ID_SIZE
@@ -251,6 +248,8 @@ static int add_recorded(struct event_set *s, const struct view *v, struct fault 
 		if ((!known || known->input.index != input->index) && add(s, input, f) < 0)
 			return -1;
 	}
+	if (s->items.used > before)
+		readings_drop_all(&s->readings);
 	return 0;
 }
 
@@ -262,6 +261,8 @@ struct search {
 	struct event_set *set;
 	uint32_t limit;
 	struct history *history;
+	uint32_t reader;      /* in the set's readings */
+	uint32_t from, until; /* All these limits find the same events. */
 	unsigned phone_events;
 	struct hashtable followed; /* the keys with many events, which most of these have too */
 	bool only_ids;             /* Identifiers and lots are not followed. */
@@ -269,14 +270,20 @@ struct search {
 
 /* tracd records an id only once, so a retry adds nothing to the history. A correction must follow
  * its replacement, but applies together with it. */
-static bool is_included(const struct search *s, const struct item *item)
+static bool is_included(struct search *s, const struct item *item)
 {
 	if (item->input.index < INDEX_PENDING)
 		return true;
+	if (find_by_id(s->set, item->id, item->author, 0) != item)
+		return false;
 	const struct item *replacement = find_by_id(s->set, item->replacement, item->author,
 						    INDEX_PENDING);
-	return (replacement ? replacement : item)->input.index - INDEX_PENDING < s->limit
-	       && find_by_id(s->set, item->id, item->author, 0) == item;
+	const uint32_t number = (replacement ? replacement : item)->input.index - INDEX_PENDING;
+	if (number < s->limit && number >= s->from)
+		s->from = number + 1;
+	if (number >= s->limit && number < s->until)
+		s->until = number;
+	return number < s->limit;
 }
 
 static bool is_value(const void *span, const char *value)
@@ -290,11 +297,12 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 	struct search *s = search;
 	const struct hashtable *by_key = &s->set->by_key;
 	struct fault ignored; /* the bytes were an event when they were added */
-	if (s->only_ids && type != KEY_EVENT && type != KEY_TARGET)
+	if (s->only_ids ? type != KEY_EVENT && type != KEY_TARGET
+			: !is_link(type) && type != KEY_LOT)
 		return;
-	const uint64_t hash = hash_key(type, data, size);
-	uint32_t key = is_link(type) || type == KEY_LOT ? hashtable_find(by_key, hash)
-							: HASHTABLE_END;
+	const uint64_t hash = topic_of_key(type, data, size);
+	uint32_t key = hashtable_find(by_key, hash);
+	readings_add_topic(&s->set->readings, s->reader, hash);
 	if (key == HASHTABLE_END || hashtable_find(&s->followed, hash) != HASHTABLE_END)
 		return;
 	for (unsigned n = 1; key != HASHTABLE_END; key = hashtable_next(by_key, key), n++) {
@@ -322,38 +330,68 @@ static void follow_key(void *search, enum event_key type, const void *data, size
 	}
 }
 
-void event_set_collect(struct event_set *set, const char *identifier, uint32_t limit,
+/* Follows the keys of the events that are found, until they lead to no further one. */
+static void follow_events(struct search *s)
+{
+	for (unsigned i = 0; i < s->history->count; i++)
+		event_keys(s->history->input[i].event, follow_key, s);
+	hashtable_clear(&s->followed);
+}
+
+enum effort { RECALL, COLLECT, COMPUTE };
+
+/* Returns true if the history is computed. */
+static bool search_device(struct event_set *set, const char *identifier, uint32_t limit,
+			  enum effort effort, struct history *out)
+{
+	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];
+	const unsigned values = ident_readings(identifier, value);
+	uint64_t device = 0;
+	for (unsigned i = 0; i < values; i++)
+		device = hash_number(device ^ hash_text(value[i]));
+	struct search s = { set, limit < set->unsent_count ? limit : set->unsent_count, out,
+			    readings_find(&set->readings, device), .until = UINT32_MAX };
+	const bool is_kept = readings_get(&set->readings, s.reader, s.limit, out);
+	if (is_kept || effort == RECALL)
+		return is_kept;
+	set->search++;
+	for (unsigned i = 0; i < values; i++)
+		follow_key(&s, KEY_VALUE, value[i], strlen(value[i]));
+	follow_events(&s);
+	if (effort == COLLECT)
+		return false;
+	history_compute(out);
+	lives_prefer(&out->lives, set->member);
+	readings_keep(&set->readings, s.reader, (struct reading){ *out, s.from, s.until });
+	return true;
+}
+
+bool event_set_recall(struct event_set *s, const char *identifier, uint32_t limit,
+		      struct history *out)
+{
+	return search_device(s, identifier, limit, RECALL, out);
+}
+
+void event_set_collect(struct event_set *s, const char *identifier, uint32_t limit,
 		       struct history *out)
 {
-	struct search s = { .set = set, .limit = limit, .history = out };
-	char value[IDENT_READINGS_MAX][TEXT_MAX + 1];
-	const unsigned readings = ident_readings(identifier, value);
-	*out = (struct history){ 0 };
-	set->search++;
-	for (unsigned i = 0; i < readings; i++)
-		follow_key(&s, KEY_VALUE, value[i], strlen(value[i]));
-	for (unsigned i = 0; i < out->count; i++)
-		event_keys(out->input[i].event, follow_key, &s);
-	hashtable_clear(&s.followed);
+	search_device(s, identifier, limit, COLLECT, out);
 }
 
 void event_set_fold(struct event_set *s, const char *identifier, uint32_t limit,
 		    struct history *out)
 {
-	event_set_collect(s, identifier, limit, out);
-	history_compute(out);
+	search_device(s, identifier, limit, COMPUTE, out);
 }
 
 void event_set_fold_event(struct event_set *set, const uint8_t id[EVENT_ID_SIZE], uint32_t limit,
 			  struct history *out)
 {
-	struct search s = { .set = set, .limit = limit, .history = out, .only_ids = true };
+	struct search s = { set, limit, out, READER_NONE, .only_ids = true };
 	*out = (struct history){ 0 };
 	set->search++;
 	follow_key(&s, KEY_EVENT, id, EVENT_ID_SIZE);
-	for (unsigned i = 0; i < out->count; i++)
-		event_keys(out->input[i].event, follow_key, &s);
-	hashtable_clear(&s.followed);
+	follow_events(&s);
 	history_compute(out);
 }
 
@@ -385,19 +423,10 @@ bool event_set_has_asked(const struct event_set *s, const char *identifier, bool
 	return has(&s->asked_here, hash) && (!asks_hubs || has(&s->asked_hubs, hash));
 }
 
-bool event_set_has_asked_hubs(const struct event_set *s, const char *identifier)
-{
-	return has(&s->asked_hubs, hash_question(identifier));
-}
-
-bool event_set_has_answers(const struct event_set *s)
-{
-	return s->asked_here.count > 0;
-}
-
 void event_set_outdate(struct event_set *s)
 {
 	hashtable_clear(&s->asked_here);
+	readings_clear(&s->readings);
 }
 
 static int send_lookup(struct event_set *s, const struct query_request *request, struct fault *f)

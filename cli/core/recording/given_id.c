@@ -46,9 +46,21 @@ static bool is_earlier_event(struct batch *b, const uint8_t id[EVENT_ID_SIZE])
 	       || made_id_is_recorded(&b->client, id);
 }
 
+/* This is the only list of the fields that cite events. */
+static bool is_citing(const char *field)
+{
+	static const char *const citing[] = { "target", "replacement", "shipment", "reference",
+					      "evidence" };
+	for (size_t i = 0; i < sizeof citing / sizeof *citing; i++) {
+		if (!strcmp(field, citing[i]))
+			return true;
+	}
+	return false;
+}
+
 void given_id_expect(struct batch *b, const struct field *one)
 {
-	if (!given_id_is_citing(one->name) || !strcmp(one->name, "target"))
+	if (!is_citing(one->name) || !strcmp(one->name, "target"))
 		return;
 	for (const char *at = one->value; *at; at += strspn(at, ",")) {
 		const size_t size = strcspn(at, ",");
@@ -58,7 +70,8 @@ void given_id_expect(struct batch *b, const struct field *one)
 	}
 }
 
-void given_id_read_expected(struct batch *b)
+/* Looks up the announced references together. Each then has its id, or false. */
+static void read_expected(struct batch *b)
 {
 	json_t *all = b->queue->references;
 	char *list[LOOKUP_LIST_MAX], hex[2 * EVENT_ID_SIZE + 1];
@@ -66,10 +79,12 @@ void given_id_read_expected(struct batch *b)
 	struct fault ignored; /* Each reference is then looked up alone, which reports the error. */
 	struct query q;
 	for (void *at = json_object_iter(all); at && request.count < LOOKUP_LIST_MAX;
-	     at = json_object_iter_next(all, at))
+	     at = json_object_iter_next(all, at)) {
+		if (!json_is_null(json_object_iter_value(at)))
+			continue;
 		list[request.count++] = (char *)json_object_iter_key(at);
-	if (!request.count)
-		return;
+		json_object_iter_set_new(all, at, json_false());
+	}
 	const int rc = query_run(&q, &request, &ignored);
 	for (unsigned i = 0; rc == 0 && i < request.count; i++) {
 		const struct life_line *line = known_entry(&q.view, list[i]);
@@ -85,6 +100,8 @@ void given_id_read_expected(struct batch *b)
 int given_id_of_reference(struct batch *b, const char *field, const char *reference,
 			  uint8_t id[EVENT_ID_SIZE], struct fault *f)
 {
+	if (json_is_null(json_object_get(b->queue->references, reference)))
+		read_expected(b);
 	const char *known = json_string_value(json_object_get(b->queue->references, reference));
 	if (known && strcmp(field, "target") != 0)
 		return hex_read(id, EVENT_ID_SIZE, known);
@@ -161,19 +178,7 @@ static int resolve_field(struct batch *b, struct field *field, struct fault *f)
 	return rc;
 }
 
-/* This is the only list of the fields that cite events. */
-bool given_id_is_citing(const char *field)
-{
-	static const char *const citing[] = { "target", "replacement", "shipment", "reference",
-					      "evidence" };
-	for (size_t i = 0; i < sizeof citing / sizeof *citing; i++) {
-		if (!strcmp(field, citing[i]))
-			return true;
-	}
-	return false;
-}
-
-static unsigned find_given_parts(const struct fields *l)
+unsigned given_id_find_parts(const struct fields *l)
 {
 	const char *date = fields_value(l, "date");
 	return TRAC__GIVEN__GIVEN_ID | (date ? TRAC__GIVEN__GIVEN_DAY : 0)
@@ -200,7 +205,7 @@ int given_id_validate(struct fields *l, struct fault *f)
 	for (struct field *field = l->at; field < l->at + l->count; field++) {
 		uint8_t bytes[EVENT_ID_SIZE];
 		struct hash hash;
-		char *hex = given_id_is_citing(field->name)
+		char *hex = is_citing(field->name)
 					    && hex_read(bytes, sizeof bytes, field->value) < 0
 				    ? malloc(2 * EVENT_ID_SIZE + 1)
 				    : NULL;
@@ -221,21 +226,10 @@ int given_id_read(struct batch *b, const char *text, uint8_t id[EVENT_ID_SIZE], 
 	return hex_read(id, EVENT_ID_SIZE, text) == 0 ? 0 : hash_text_id(b, text, id, f);
 }
 
-int given_id_resolve(struct batch *b, struct fields *l, struct defaults *d, struct fault *f)
+int given_id_resolve(struct batch *b, struct fields *l, struct fault *f)
 {
-	const char *text = fields_value(l, "id");
-	char hex[2 * EVENT_ID_SIZE + 1];
-	uint8_t id[EVENT_ID_SIZE];
-	d->given = text ? find_given_parts(l) : 0;
-	if (text && hex_read(id, sizeof id, text) < 0) {
-		if (given_id_read(b, text, id, f) < 0)
-			return -1;
-		hex_write(hex, id, sizeof id);
-		if (fields_set(l, "id", hex, f) < 0)
-			return -1;
-	}
 	for (struct field *field = l->at; field < l->at + l->count; field++) {
-		if (given_id_is_citing(field->name) && resolve_field(b, field, f) < 0)
+		if (is_citing(field->name) && resolve_field(b, field, f) < 0)
 			return -1;
 	}
 	return 0;

@@ -64,14 +64,25 @@ int hand_back_fill(const struct life *l, struct fields *event, struct fault *f)
 	return fields_add(event, "price_cents", price, f);
 }
 
-int hand_back_complete(const struct life *l, const char *device, struct fields *event,
-		       struct fault *f)
+int hand_back_complete(struct batch *b, struct fields *event, struct fault *f)
 {
+	const char *device = household_device(event), *imei = fields_value(event, "imei");
+	struct view v = {};
+	if (!device)
+		return 0;
+	int rc = batch_look_fields(b, event, device, &v, f);
+	/* Phones may share a serial number, so an IMEI that is known decides. */
+	if (imei && life_meant(&v.lives, imei))
+		device = imei;
+	const struct life *l = life_meant(&v.lives, device);
 	if (l && (l->in_repair || l->state == STATE_DISTRIBUTED))
-		return hand_back_fill(l, event, f);
-	return fault_set(f, FAULT_INPUT,
-			 "cannot hand \"%s\" back to its user: the device is not recorded as "
-			 "brought in for repair. If it was brought in, first record a "
-			 "\"returned\" event with reason=after_sales",
-			 device);
+		rc = hand_back_fill(l, event, f);
+	else if (rc == 0)
+		rc = fault_set(f, FAULT_INPUT,
+			       "cannot hand \"%s\" back to its user: the device is not recorded as "
+			       "brought in for repair. If it was brought in, first record a "
+			       "\"returned\" event with reason=after_sales",
+			       device);
+	view_clear(&v);
+	return rc;
 }

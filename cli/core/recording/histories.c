@@ -122,23 +122,23 @@ struct question {
 	json_t *identifiers; /* an array */
 };
 
-/* If the hubs must be asked anyway, the identifiers that were announced next are added. */
+/* If tracd must be asked anyway, the identifiers that were announced next are added. */
 static void add_identifier(struct question *q, const char *identifier)
 {
-	const struct event_set *set = &q->batch->queue->events;
-	json_t *expected = q->batch->queue->expected;
+	const struct batch_queue *queue = q->batch->queue;
+	const size_t most = queue->window < BATCH_ROWS ? queue->window : BATCH_ROWS;
 	char key[TEXT_MAX + 1];
-	const bool asks_hubs = q->asks_hubs && !is_withheld(q->batch, identifier);
-	if (event_set_has_asked(set, identifier, asks_hubs))
+	if (event_set_has_asked(&queue->events, identifier,
+				q->asks_hubs && !is_withheld(q->batch, identifier)))
 		return;
 	json_array_append_new(q->identifiers, json_string(identifier));
-	if (!asks_hubs || event_set_has_asked_hubs(set, identifier))
-		return;
 	ident_query(identifier, key);
-	for (void *at = json_object_iter_at(expected, key);
-	     at && json_array_size(q->identifiers) < BATCH_ROWS;
-	     at = json_object_iter_next(expected, at))
+	for (void *at = json_object_iter_at(queue->expected, key);
+	     at && json_array_size(q->identifiers) < most;
+	     at = json_object_iter_next(queue->expected, at)) {
 		json_array_append(q->identifiers, json_object_iter_value(at));
+		q->asks_hubs = true; /* They would be asked about these later. */
+	}
 }
 
 static void add_of_event(void *question, const struct ident *id)
@@ -169,7 +169,7 @@ static int ask(struct question *q, struct fault *f)
 int histories_read(struct batch *b, const char *identifier, bool asks_hubs, struct fault *f)
 {
 	struct batch_queue *queue = b->queue;
-	struct question q = { b, asks_hubs && queue->lock < 0, json_array() };
+	struct question q = { b, asks_hubs, json_array() };
 	if (identifier)
 		add_identifier(&q, identifier);
 	/* Only a send must have asked the hubs about every waiting event. */
@@ -184,17 +184,6 @@ int histories_read(struct batch *b, const char *identifier, bool asks_hubs, stru
 	return rc;
 }
 
-int batch_read_expected(struct batch *b, struct fault *f)
-{
-	json_t *expected = b->queue->expected;
-	struct question q = { b, b->queue->lock < 0, json_array() };
-	for (void *at = json_object_iter(expected); at; at = json_object_iter_next(expected, at))
-		json_array_append(q.identifiers, json_object_iter_value(at));
-	if (q.asks_hubs)
-		given_id_read_expected(b);
-	return ask(&q, f) == 0 || lookup_is_unavailable(b, f) ? 0 : -1;
-}
-
 /* --- the waiting events --- */
 
 int histories_add_waiting(struct batch *b, unsigned count, struct fault *f)
@@ -203,7 +192,7 @@ int histories_add_waiting(struct batch *b, unsigned count, struct fault *f)
 	for (unsigned i = q->events.unsent_count - q->first_unsent; i < count; i++) {
 		if (resolve_device(b, &q->event[i], f) < 0
 		    || share_inventory_number(b, &q->event[i], f) < 0
-		    || event_set_add_unsent(&q->events, q->event[i].event, b->member, f) < 0)
+		    || event_set_add_unsent(&q->events, q->event[i].event, f) < 0)
 			return -1;
 		if (q->event[i].is_refused)
 			event_set_hide(&q->events, q->id[i], q->first_unsent + i);
@@ -225,6 +214,7 @@ void histories_outdate(struct batch *b)
 void histories_settle(struct batch *b)
 {
 	struct batch_queue *q = b->queue;
+	readings_clear(&q->events.readings);
 	if (b->options.is_dry_run)
 		q->first_unsent = q->events.unsent_count;
 	else if (!json_object_size(q->expected) || q->events.bytes.used > SET_KEPT_BYTES)
@@ -233,29 +223,25 @@ void histories_settle(struct batch *b)
 
 /* --- looking --- */
 
-int histories_collect(struct batch *b, const char *identifier, bool asks_hubs, struct history *h,
-		      struct fault *f)
+int histories_prepare(struct batch *b, const char *identifier, bool asks_hubs, struct fault *f)
 {
-	*h = (struct history){ 0 };
-	if (batch_derive_ids(b, f) < 0 || histories_read(b, identifier, asks_hubs, f) < 0
-	    || histories_add_waiting(b, b->count, f) < 0)
+	if (batch_derive_ids(b, f) < 0 || histories_read(b, identifier, asks_hubs, f) < 0)
 		return -1;
-	event_set_collect(&b->queue->events, identifier, EVENT_SET_ALL, h);
-	return 0;
+	return histories_add_waiting(b, b->count, f);
 }
 
 int batch_look(struct batch *b, const char *identifier, struct view *v, struct fault *f)
 {
-	const struct event_set *set = &b->queue->events;
-	struct history h = { 0 };
+	struct event_set *set = &b->queue->events;
 	*v = (struct view){ 0 };
 	if (query_check_text(identifier, f) < 0)
 		return -1;
-	if (histories_collect(b, identifier, true, &h, f) < 0) {
-		history_clear(&h);
+	if (b->is_offline)
+		return 0;
+	if (histories_prepare(b, identifier, true, f) < 0)
 		return set->awaits_admission ? 0 : -1;
-	}
-	*v = (struct view){ .history = h, .reach = set->reach, .home = b->client.home };
+	*v = (struct view){ .reach = set->reach, .home = b->client.home };
+	event_set_fold(set, identifier, EVENT_SET_ALL, &v->history);
 	return view_adopt_history(v, identifier, set->members, f);
 }
 

@@ -54,14 +54,13 @@ const char *household_device(const struct fields *l)
  * goes first, and the time stays. */
 static int64_t last_ms(struct batch *b, const char *device, int64_t from_ms, int64_t to_ms)
 {
-	struct history h;
+	struct history h = { 0 };
 	struct fault ignored; /* A lost connection also fails the send. */
 	int64_t last = from_ms - 1;
-	if (histories_collect(b, device, false, &h, &ignored) < 0) {
+	if (histories_prepare(b, device, false, &ignored) < 0)
 		last = identifier_is_known(&b->client, device) ? to_ms - 1 : last;
-		if (histories_add_waiting(b, b->count, &ignored) == 0)
-			event_set_collect(&b->queue->events, device, EVENT_SET_ALL, &h);
-	}
+	if (histories_add_waiting(b, b->count, &ignored) == 0)
+		event_set_collect(&b->queue->events, device, EVENT_SET_ALL, &h);
 	for (unsigned i = 0; i < h.count; i++) {
 		const int64_t ms = h.input[i].event->time_ms;
 		last = ms > last && ms <= to_ms ? ms : last;

@@ -1,4 +1,6 @@
 /* Cleans the identifiers of a new event. */
+#include "cli/core/recording/identifiers.h"
+
 #include <string.h>
 #include <strings.h>
 
@@ -50,12 +52,29 @@ int recording_keep_maker(struct fields *l, struct fault *f)
 	return fields_set(l, "model", both, f);
 }
 
-int identifiers_clean(struct batch *b, const struct fields *l, struct fields *out, struct fault *f)
+int recording_drop_placeholder(struct batch *b, struct fields *l, struct fault *f)
 {
 	if (!recording_ignores_serial(l) || is_recorded_with_serial(b, l))
 		return 0;
-	if (fields_copy(out, l, f) < 0)
-		return -1;
-	fields_drop(out, "serial");
-	return recording_keep_maker(out, f);
+	fields_drop(l, "serial");
+	return recording_keep_maker(l, f);
+}
+
+bool recording_find_device(const struct fields *l, char out[TEXT_MAX + 1])
+{
+	static const char *const names[] = { "imei", "serial", "device", "label", "asset_tag" };
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		const char *value = fields_value(l, names[i]);
+		const int kind = value ? word_value(&trac__identifier_kind__descriptor, names[i])
+				       : 0;
+		if (!value || strlen(value) > TEXT_MAX)
+			continue;
+		const struct ident id = ident_of(kind > 0 ? kind : TRAC__IDENTIFIER_KIND__SERIAL,
+						 value, "");
+		if (!id.junk) {
+			memcpy(out, id.value, TEXT_MAX + 1);
+			return true;
+		}
+	}
+	return false;
 }

@@ -20,10 +20,8 @@ struct finding {
 struct queued_event {
 	Trac__Event *event; /* owned */
 	const struct kind *kind;
-	unsigned line;            /* its position in the input, or 0 */
-	uint8_t given;            /* the field of AppendRequest */
-	struct event_annex annex; /* It owns its private data. */
-	struct finding *found;    /* owned; NULL until the event is judged */
+	struct event_context context; /* It owns its private data and its action. */
+	struct finding *found;        /* owned; NULL until the event is judged */
 	bool is_refused;
 };
 
@@ -36,7 +34,10 @@ struct batch_queue {
 	struct fault refusal;              /* It ends the batch unless it is FAULT_NONE. */
 	unsigned refused_at;               /* the first event that this refusal holds back */
 	bool has_unflushed;                /* see batch_begin_unflushed() */
-	struct fields new_names;           /* the codes that the waiting events have created */
+	struct fields new_names;           /* the codes that no recorded event has yet */
+	unsigned window; /* A send takes this many held events, and a lookup as many identifiers. */
+	unsigned sends;  /* the calls of batch_send() that are running */
+	bool was_repeated; /* The running send has repeated a request, whose reply was lost. */
 
 	struct event_set events; /* In a dry run, it keeps all events that were sent. */
 	uint32_t first_unsent;   /* the number of the first waiting event in that set */
@@ -46,7 +47,6 @@ struct batch_queue {
 	json_t *references;      /* the announced citations, each with its id once that is known */
 	json_t *dependencies;    /* see batch_depend_on() */
 	uint64_t size_read;      /* the size of the log before the histories were read */
-	int lock;                /* a descriptor, or -1 */
 
 	uint64_t size_before;          /* the size of the log when the batch was opened */
 	unsigned texts_before;         /* the number of private texts at that time */
@@ -59,11 +59,6 @@ struct batch_queue {
 	struct buffer busy_devices;   /* see household_next_ms() */
 	unsigned suggestions;
 };
-
-/* --- batch.c --- */
-
-/* Asks tracd for the size of the log, and for the name and the epoch of this node. */
-int batch_read_status(struct batch *b, uint64_t *size, struct fault *f);
 
 /* --- queue.c --- */
 
@@ -86,12 +81,18 @@ void batch_compact(struct batch *b, unsigned sent);
 /* Returns a copy that unpack_free() frees, or NULL if the event is invalid. */
 Trac__Event *event_copy(const Trac__Event *e, struct fault *f);
 
-/* --- build.c --- */
+/* Moves the waiting events to the front of the held ones, which are a stack. */
+void batch_hold(struct batch *b, struct buffer *held);
+/* Adds the next held actions, and completes them again if they are repeatable. */
+void batch_release(struct batch *b, struct buffer *held);
+void held_clear(struct buffer *held);
 
-/* Deletes from the address book the names that no event needs, from that new one on. */
-void names_discard(struct batch *b, unsigned first);
-/* Keeps the new names, because their events are sent. */
-void names_keep(struct batch *b);
+/* --- names.c --- */
+
+/* Keeps the new names whose codes are in these events, because they are recorded. */
+void names_keep(struct batch *b, struct span events);
+/* Deletes the other new names from the address book. */
+void names_discard(struct batch *b);
 
 /* --- histories.c and resolve.c --- */
 
@@ -108,9 +109,8 @@ void histories_drop_waiting(struct batch *b);
 void histories_outdate(struct batch *b);
 /* Notes that no event waits any more. Only a dry run keeps them in the set. */
 void histories_settle(struct batch *b);
-/* Collects the events of an identifier, with the waiting ones. */
-int histories_collect(struct batch *b, const char *identifier, bool asks_hubs, struct history *h,
-		      struct fault *f);
+/* Makes the set ready for a search for that identifier, with the waiting events. */
+int histories_prepare(struct batch *b, const char *identifier, bool asks_hubs, struct fault *f);
 /* Returns true if a failed lookup only means that this node cannot answer yet. It still records. */
 bool lookup_is_unavailable(const struct batch *b, const struct fault *f);
 /* Returns the identifier by which the device of an event is looked up, or NULL. */
@@ -124,10 +124,9 @@ int resolve_device(struct batch *b, struct queued_event *one, struct fault *f);
  * if the device has no serial number or IMEI. */
 int share_inventory_number(struct batch *b, struct queued_event *one, struct fault *f);
 
-/* --- lock.c --- */
+/* --- dependencies.c --- */
 
-void batch_unlock(struct batch *b);
-/* Fails with batch_overtaken: see batch_depend_on(). */
+/* Fails with CAUSE_OVERTAKEN: see batch_depend_on(). */
 int dependencies_check(struct batch *b, struct fault *f);
 
 /* --- append_request.c --- */
@@ -147,11 +146,6 @@ json_t *rule_advise(const struct queued_event *one, enum warning w);
 /* Adds the warnings of a waiting event to the result. `index` is its place among all events of the
  * batch. The observer is not told of a refused event, because its refusal has the reasons. */
 void report_warnings(struct batch *b, unsigned position, uint64_t index, bool is_refused);
-
-/* --- identifiers.c --- */
-
-/* Sets `out` to the cleaned fields, or leaves it empty if they need no change. */
-int identifiers_clean(struct batch *b, const struct fields *l, struct fields *out, struct fault *f);
 
 /* --- correction.c --- */
 
@@ -225,6 +219,8 @@ bool kind_is_judged(const struct kind *k);
 /* Finds the warnings of a waiting event, by what precedes it in time among the recorded events and
  * those that were added before it. */
 int judge_event(struct batch *b, unsigned position, struct fault *f);
+/* Returns the current stay of a part, if it is a disk in that device, or else NULL. */
+const struct stay *disk_stay_in(const struct part_life *part, int device);
 /* Returns the word for the usual reason why such a device comes back, or NULL if it cannot. */
 const char *status_usual_return(const struct device_status *s);
 /* Returns true if this line is a departure, and the device leaves again without having come
@@ -264,27 +260,10 @@ void numbers_find_similar(struct batch *b, unsigned position);
 /* Finds the position of an event in this node's log. Returns 1, 0 if it is not recorded, or -1. */
 int made_id_find(struct client *c, const uint8_t id[EVENT_ID_SIZE], uint64_t *index,
 		 struct fault *f);
-/* Whether the fields, once resolved, have the id of a recorded event. */
-bool given_id_is_recorded(struct client *c, const struct fields *l);
 /* Announces the references in a field that cites the events of other members. */
 void given_id_expect(struct batch *b, const struct field *one);
-/* Looks them up together, while hubs may still be asked. */
-void given_id_read_expected(struct batch *b);
 /* Finds the id of the event with a reference such as "member/12". An error names `field`. */
 int given_id_of_reference(struct batch *b, const char *field, const char *reference,
 			  uint8_t id[EVENT_ID_SIZE], struct fault *f);
-
-/* --- hand_back.c --- */
-
-/*
- * A hand-back returns a repaired device to the user who already had it. It is a made_available
- * event with to_owner=yes. It repeats the terms of the last hand-over, which count if the fold
- * knows of no user.
- */
-/* True if the fields state a hand-back, and lack one that the event requires. */
-bool hand_back_is_incomplete(const struct fields *event);
-/* Calls hand_back_fill(). Fails if no user is waiting for the device. `l` may be NULL. */
-int hand_back_complete(const struct life *l, const char *device, struct fields *event,
-		       struct fault *f);
 
 #endif

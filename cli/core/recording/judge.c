@@ -20,7 +20,7 @@ struct trial {
 	const struct queued_event *one;
 	unsigned position; /* in the batch, or its size for a recorded event */
 	struct finding *found;
-	struct history history;
+	const struct history *history; /* first with the event, and then before it */
 	const struct life_input *input;
 	bool is_replacement;
 	/* These facts are from the history that has the event. */
@@ -52,13 +52,18 @@ static const struct life_input *find_input(const struct history *h, const char *
 	return NULL;
 }
 
+static bool is_same_entry(const struct life_input *a, const struct life_input *b)
+{
+	return a->index == b->index && a->epoch == b->epoch && !strcmp(a->author, b->author);
+}
+
 /* Two makers may have used one serial number. The event belongs to only one of these devices, so
- * another event of that device identifies it after the history is cut. */
-static const struct life *find_life(const struct lives *all, const Trac__Event *member)
+ * another event of that device identifies it in an earlier history. */
+static const struct life *find_life(const struct lives *all, const struct life_input *member)
 {
 	const struct life_line *line;
-	for (unsigned life = 0, n = 0; member && (line = lives_next(all, &life, &n));) {
-		if (line->input->event == member)
+	for (unsigned life = 0, n = 0; (line = lives_next(all, &life, &n));) {
+		if (is_same_entry(line->input, member))
 			return life < all->count ? &all->life[life] : NULL;
 	}
 	return NULL;
@@ -175,7 +180,7 @@ static bool is_of_spare(const struct life *l, const struct life_line *line)
 
 static void judge_outcome(struct trial *t, const struct life *l)
 {
-	const struct history *h = &t->history;
+	const struct history *h = t->history;
 	const struct life_line *line = l ? life_line_of(l, t->input) : NULL;
 	const char *member = t->batch->member;
 	struct warnings *w = &t->found->warnings;
@@ -223,7 +228,7 @@ static void check_disks(const struct trial *t, const struct life *before)
 		if (inside < 2)
 			text[WARNING_AMBIGUOUS_DISK] = NULL;
 	}
-	if (!inside || t->one->annex.knows_old_disk || t->is_replacement)
+	if (!inside || t->one->context.knows_old_disk || t->is_replacement)
 		return;
 	const bool is_repair = e->body_case == TRAC__EVENT__BODY_REPAIRED && !e->repaired->removed
 			       && e->repaired->operation == TRAC__FUNCTION__STORAGE;
@@ -261,7 +266,7 @@ static void check_departed(const struct trial *t, const struct life *before,
 			   const struct device_status *device)
 {
 	const Trac__Medium *disk = brief_medium(t->one->event);
-	const struct history *h = &t->history;
+	const struct history *h = t->history;
 	const char **gone = &t->found->warnings.text[WARNING_ALREADY_GONE];
 	const struct part_life *part = before && disk && disk->serial
 					       ? parts_find(&h->parts, disk->serial)
@@ -287,7 +292,7 @@ static bool is_sent_to(const struct life *l, const char *member)
 static void judge_status(struct trial *t, const struct life *before)
 {
 	const Trac__Event *e = t->one->event;
-	const struct history *h = &t->history;
+	const struct history *h = t->history;
 	const char *member = t->batch->member;
 	struct warnings *w = &t->found->warnings;
 	const struct device_status device = before ? device_status(&h->lives, before)
@@ -329,32 +334,56 @@ static void judge_status(struct trial *t, const struct life *before)
 
 /* --- both --- */
 
+/* Makes `before` the history as it was just before the event. It may already be the history without
+ * that event, which is the same if the event comes last. */
+static void find_earlier(const struct history *with, const struct life_input *event,
+			 struct history *before)
+{
+	bool is_last = before->count + 1 == with->count
+		       && event->event->body_case != TRAC__EVENT__BODY_IDENTITY_LINKED;
+	for (unsigned i = 0; is_last && i < with->count; i++)
+		is_last = order_compare(&with->input[i], event) <= 0;
+	if (is_last)
+		return;
+	history_clear(before);
+	for (unsigned i = 0; i < with->count; i++)
+		history_add(before, &with->input[i]);
+	history_rewind(before, event);
+}
+
 /* Waiting events count if their number is below `limit`. */
 static int hold_trial(struct trial *t, uint32_t limit, struct fault *f)
 {
 	struct batch *b = t->batch;
 	const Trac__Event *e = t->one->event;
-	struct history *h = &t->history;
-	event_set_fold(&b->queue->events, event_lookup_key(e), limit, h);
+	const uint32_t number = b->queue->first_unsent + t->position;
+	struct history with, before = {};
 	int rc = 0;
-	t->input = find_input(h, b->member, e->id.data);
+	if (limit == number + 1)
+		event_set_recall(&b->queue->events, event_lookup_key(e), number, &before);
+	event_set_fold(&b->queue->events, event_lookup_key(e), limit, &with);
+	t->history = &with;
+	t->input = find_input(&with, b->member, e->id.data);
 	if (t->input) {
-		const struct life *l = find_life(&h->lives, t->input->event);
-		const bool is_first = !l || l->line->input == t->input;
-		const Trac__Event *first = is_first ? NULL : l->line->input->event;
-		t->found->is_retry = t->input->index
-				     != INDEX_PENDING + b->queue->first_unsent + t->position;
+		const struct life *l = find_life(&with.lives, t->input);
+		const struct life_input *first = l && l->line->input != t->input ? l->line->input
+										 : nullptr;
+		t->found->is_retry = t->input->index != INDEX_PENDING + number;
 		judge_outcome(t, l);
-		if (first)
-			history_rewind(h, t->input);
-		l = find_life(&h->lives, first);
+		if (first) {
+			find_earlier(&with, t->input, &before);
+			t->history = &before;
+		}
+		l = first ? find_life(&before.lives, first) : nullptr;
 		judge_status(t, l);
-		if (t->position < b->count && !t->one->annex.keeps_request)
+		if (t->position < b->count && !t->one->context.keeps_request)
 			rc = requests_judge(b, t->position, l, f);
 		if (rc == 0 && t->position < b->count)
 			rc = replacement_judge(b, t->position, l, f);
 	}
-	history_clear(h);
+	t->history = nullptr;
+	history_clear(&before);
+	history_clear(&with);
 	return rc;
 }
 
@@ -375,8 +404,7 @@ static int find_inherited(struct batch *b, const uint8_t *target, struct finding
 			     ? -1
 			     : hold_trial(&t, b->queue->first_unsent, f);
 	}
-	for (enum warning w = 0; w < WARNING_COUNT; w++)
-		found->inherited |= earlier.warnings.text[w] ? WARNING_BIT(w) : 0;
+	found->inherited |= warnings_set(&earlier.warnings);
 	history_clear(&v.history);
 	return rc;
 }
@@ -407,7 +435,7 @@ int judge_event(struct batch *b, unsigned position, struct fault *f)
 		return -1;
 	if (text[WARNING_LEAVES_AGAIN] && check_later_return(&t, f) < 0)
 		return -1;
-	if (!(t.found->is_retry && one->annex.is_report)
+	if (!(t.found->is_retry && one->context.is_report)
 	    && (text[WARNING_NOT_ARRIVED] || text[WARNING_NEVER_RECEIVED]))
 		numbers_find_similar(b, position);
 	if (!c || warnings_first(&t.found->warnings) == WARNING_COUNT)

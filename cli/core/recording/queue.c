@@ -1,9 +1,12 @@
-/* Gives access to the events that wait in a batch, and removes those that are refused. */
+/* Adds, finds, holds back and removes the events that wait in a batch. */
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/output/clock.h"
 #include "cli/core/recording/internal.h"
 #include "proto/wire/unpack.h"
+
+#define BATCH_BYTES (CONTROL_BYTES_MAX / 2)
 
 const Trac__Event *batch_event(const struct batch *b, unsigned position)
 {
@@ -31,7 +34,7 @@ struct finding *batch_finding(const struct batch *b, unsigned position)
 const struct placement *batch_find_placement(const struct batch *b, const char *device)
 {
 	for (unsigned i = b->count; i-- > 0;) {
-		const struct private_data *data = b->queue->event[i].annex.private_data;
+		const struct private_data *data = b->queue->event[i].context.private_data;
 		if (data && !strcmp(data->placement.device, device))
 			return &data->placement;
 	}
@@ -45,6 +48,74 @@ Trac__Event *event_copy(const Trac__Event *e, struct fault *f)
 	Trac__Event *copy = event_open((struct span){ bytes.data, bytes.used }, f);
 	buffer_clear(&bytes);
 	return copy;
+}
+
+Trac__Event *event_copy_checked(const Trac__Event *e, struct fault *f)
+{
+	struct buffer bytes = { .max = SIZE_MAX / 2 };
+	pack(e, &bytes);
+	Trac__Event *copy = event_checked((struct span){ bytes.data, bytes.used }, clock_now_ms(),
+					  f);
+	buffer_clear(&bytes);
+	return copy;
+}
+
+/* --- adding --- */
+
+static const struct private_data *copy_private_data(const struct private_data *data)
+{
+	if (!data || !(*data->placement.device || data->notes.count || *data->household_commune))
+		return nullptr;
+	struct private_data *copy = memcpy(malloc(sizeof *data), data, sizeof *data);
+	copy->notes = (struct fields){};
+	fields_copy(&copy->notes, &data->notes, &(struct fault){});
+	return copy;
+}
+
+static void clear_event(struct queued_event *one)
+{
+	struct private_data *data = (struct private_data *)one->context.private_data;
+	if (data)
+		fields_clear(&data->notes);
+	if (one->context.action)
+		one->context.action->destroy(one->context.action);
+	unpack_free(one->event);
+	free(data);
+	free(one->found);
+}
+
+static void append(struct batch *b, struct queued_event one)
+{
+	struct batch_queue *q = b->queue;
+	const struct private_data *data = one.context.private_data;
+	q->size += trac__event__get_packed_size(one.event)
+		   + (data ? sizeof *data + (size_t)data->notes.count * NOTE_TEXT_MAX : 0);
+	q->made[b->count] = one.context.made ? *one.context.made : (struct made_id){};
+	one.context.made = nullptr;
+	memcpy(q->id[b->count], one.event->id.data, EVENT_ID_SIZE);
+	q->event[b->count++] = one;
+}
+
+int batch_add_event(struct batch *b, Trac__Event *e, struct event_context c, struct fault *f)
+{
+	c.private_data = copy_private_data(c.private_data);
+	struct queued_event one = { e, kind_by_tag(e->body_case), .context = c };
+	if ((b->count == BATCH_EVENTS || b->queue->size >= BATCH_BYTES) && batch_send(b, f) < 0) {
+		clear_event(&one);
+		return -1;
+	}
+	append(b, one);
+	return 0;
+}
+
+bool batch_has_room(const struct batch *b, unsigned events)
+{
+	return b->count + events <= BATCH_EVENTS && b->queue->size < BATCH_BYTES / 2;
+}
+
+int batch_reserve(struct batch *b, unsigned events, struct fault *f)
+{
+	return b->count < BATCH_ROWS && batch_has_room(b, events) ? 0 : batch_send(b, f);
 }
 
 /* --- finding --- */
@@ -103,12 +174,16 @@ bool batch_withdraws(const struct batch *b, const uint8_t id[EVENT_ID_SIZE])
 
 /* --- removing --- */
 
-/* Returns true if an event is recorded only together with the one before it. */
+/* Returns true if an event is recorded only together with the one of that line before it. */
+static bool continues(const struct queued_event *one, unsigned line)
+{
+	return one->context.continues || (line && one->context.line == line);
+}
+
 static bool is_tied(const struct batch *b, unsigned position)
 {
 	const struct queued_event *one = &b->queue->event[position];
-	return position && position < b->count
-	       && (one->annex.continues || (one->line && one->line == one[-1].line));
+	return position && position < b->count && continues(one, one[-1].context.line);
 }
 
 unsigned batch_action_end(const struct batch *b, unsigned position)
@@ -132,6 +207,19 @@ static void refuse_dependants(struct batch *b, unsigned position, const struct f
 	}
 }
 
+/* Unless the listener lets the others go on, the refusal ends the batch at that position. */
+static void report_refusal(struct batch *b, unsigned position, unsigned line, struct fault why)
+{
+	struct batch_queue *q = b->queue;
+	why.about.line = line;
+	const bool goes_on = b->listener.refused && b->client.fd >= 0
+			     && b->listener.refused(b->listener.ctx, &why);
+	if (!goes_on && (!q->refusal.code || position < q->refused_at)) {
+		q->refusal = why;
+		q->refused_at = position;
+	}
+}
+
 void batch_refuse(struct batch *b, unsigned at, const struct fault *why)
 {
 	struct batch_queue *q = b->queue;
@@ -141,12 +229,7 @@ void batch_refuse(struct batch *b, unsigned at, const struct fault *why)
 		return;
 	while (is_tied(b, first))
 		first--;
-	const bool goes_on = b->listener.refused
-			     && b->listener.refused(b->listener.ctx, q->event[at].line, why);
-	if (!goes_on && (!q->refusal.code || first < q->refused_at)) {
-		q->refusal = *why;
-		q->refused_at = first;
-	}
+	report_refusal(b, first, q->event[at].context.line, *why);
 	if (!b->listener.refused)
 		return;
 	for (unsigned i = first; i < end; i++) {
@@ -155,13 +238,6 @@ void batch_refuse(struct batch *b, unsigned at, const struct fault *why)
 	}
 	for (unsigned i = first; i < end; i++)
 		refuse_dependants(b, i, why);
-}
-
-static void clear_event(struct queued_event *one)
-{
-	unpack_free(one->event);
-	free((void *)one->annex.private_data);
-	free(one->found);
 }
 
 void batch_compact(struct batch *b, unsigned sent)
@@ -195,8 +271,66 @@ void batch_truncate(struct batch *b, unsigned count)
 	q->looked_up = q->looked_up < count ? q->looked_up : count;
 	if (q->first_unsent + count < q->events.unsent_count)
 		histories_drop_waiting(b);
-	if (count)
-		return;
-	q->size = 0;
-	names_discard(b, 0);
+	if (!count)
+		q->size = 0;
+}
+
+/* --- holding back --- */
+
+static struct queued_event *next_held(const struct buffer *held)
+{
+	return held->used ? (struct queued_event *)(held->data + held->used) - 1 : nullptr;
+}
+
+static struct queued_event take_held(struct buffer *held)
+{
+	const struct queued_event one = *next_held(held);
+	held->used -= sizeof one;
+	return one;
+}
+
+static void drop_held(struct buffer *held, size_t count)
+{
+	for (; count && held->used; count--) {
+		struct queued_event one = take_held(held);
+		clear_event(&one);
+	}
+}
+
+void held_clear(struct buffer *held)
+{
+	drop_held(held, SIZE_MAX);
+	buffer_clear(held);
+}
+
+void batch_hold(struct batch *b, struct buffer *held)
+{
+	held->max = SIZE_MAX / 2;
+	while (b->count) {
+		struct queued_event *one = &b->queue->event[--b->count];
+		free(one->found);
+		one->found = nullptr;
+		write_bytes(held, one, sizeof *one);
+	}
+	batch_truncate(b, 0);
+}
+
+void batch_release(struct batch *b, struct buffer *held)
+{
+	const struct batch_queue *q = b->queue;
+	const struct queued_event *next;
+	struct fault why;
+	for (unsigned line = 0; (next = next_held(held)) && !q->refusal.code;) {
+		const struct repeatable *action = next->context.action;
+		if (b->count >= q->window && !continues(next, line))
+			break;
+		line = next->context.line;
+		if (!action) {
+			append(b, take_held(held));
+			continue;
+		}
+		if (action->add(b, action, &why) < 0)
+			report_refusal(b, b->count, line, why);
+		drop_held(held, action->events);
+	}
 }

@@ -147,7 +147,7 @@ static bool precedes_main(const struct batch *b, unsigned position)
 	const bool is_detail = tag == TRAC__EVENT__BODY_MEDIUM_REMOVED
 			       || tag == TRAC__EVENT__BODY_IDENTIFIED
 			       || tag == TRAC__EVENT__BODY_GRADED;
-	if (position + 1 >= b->count || !next->annex.continues || !is_detail
+	if (position + 1 >= b->count || !next->context.continues || !is_detail
 	    || one->kind == next->kind)
 		return false;
 	const char *device = event_lookup_key(one->event), *other = event_lookup_key(next->event);

@@ -36,17 +36,18 @@ static json_t *describe(const struct queued_event *one, enum warning w, const ch
 	const struct finding *found = one->found;
 	const bool has_owner = w == WARNING_FOREIGN_DISK && *found->owner;
 	return json_pack("{s:I, s:o, s:o, s:s, s:s, s:o*, s:o*, s:o*}", "index", (json_int_t)index,
-			 "line", one->line ? json_integer(one->line) : json_null(), "device",
-			 json_path(device ? device : ""), "code", warning_code(w), "detail",
-			 found->warnings.text[w], "nearest", list_nearest(found, w), "other_device",
-			 has_owner ? json_path(found->owner) : NULL, "advice", rule_advise(one, w));
+			 "line", one->context.line ? json_integer(one->context.line) : json_null(),
+			 "device", json_path(device ? device : ""), "code", warning_code(w),
+			 "detail", found->warnings.text[w], "nearest", list_nearest(found, w),
+			 "other_device", has_owner ? json_path(found->owner) : NULL, "advice",
+			 rule_advise(one, w));
 }
 
 static void tell(const struct queued_event *one, enum warning w, const char *device)
 {
 	const char *unnamed = w == WARNING_OVER_VALUE_LIMIT ? one->kind->name : _("correction");
 	/* An import lists these machines together. */
-	if (w == WARNING_NOT_ARRIVED && one->annex.is_report)
+	if (w == WARNING_NOT_ARRIVED && one->context.is_report)
 		return;
 	observer_notice(_("warning: %s: %s\n"), device ? safe(device) : unnamed,
 			_(one->found->warnings.text[w]));
@@ -57,7 +58,7 @@ static void tell(const struct queued_event *one, enum warning w, const char *dev
 void report_warnings(struct batch *b, unsigned position, uint64_t index, bool is_refused)
 {
 	const struct queued_event *one = &b->queue->event[position];
-	const uint64_t confirmed = b->options.confirmed | one->annex.confirmed;
+	const uint64_t confirmed = b->options.confirmed | one->context.confirmed;
 	const bool tells = b->options.reports_warnings && !is_refused;
 	if (!one->found)
 		return;

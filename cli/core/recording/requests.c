@@ -132,7 +132,7 @@ static void read_reserved_name(const struct batch *b, const struct life_input *p
 			       char out[TEXT_MAX + 1])
 {
 	const unsigned at = batch_find(b, promise->event->id.data);
-	const struct private_data *data = at < b->count ? b->queue->event[at].annex.private_data
+	const struct private_data *data = at < b->count ? b->queue->event[at].context.private_data
 							: NULL;
 	struct placement placed = data ? data->placement : (struct placement){ 0 };
 	struct fault ignored; /* tracd reports an unreadable database. */
@@ -285,8 +285,11 @@ static int refuse_if_met(const struct batch *b, const struct life *l,
 {
 	struct private_db *db = b->queue->private_db;
 	struct request r;
-	if (!db || requests_of_event(db, hand_over, &r, f) <= 0 || r.last.state != REQUEST_MET
-	    || has_version(l, r.last.event) || batch_corrects(b, r.last.event))
+	if (!db || requests_of_event(db, hand_over, &r, f) <= 0)
+		return 0;
+	event_set_each_step(&b->queue->events, r.code, 0, add_step, &r);
+	if (r.last.state != REQUEST_MET || has_version(l, r.last.event)
+	    || batch_corrects(b, r.last.event))
 		return 0;
 	return fault_set(f, FAULT_INPUT,
 			 "nothing was changed, because the device %s has met the same request "

@@ -91,7 +91,7 @@ int resolve_device(struct batch *b, struct queued_event *one, struct fault *f)
 	struct sought s = { 0 };
 	struct history h;
 	/* Several identifiers state which device is meant. So do a tool and an edit. */
-	if (e->n_device != 1 || !kind_is_judged(one->kind) || one->annex.is_report
+	if (e->n_device != 1 || !kind_is_judged(one->kind) || one->context.is_report
 	    || b->options.is_correction || event_id_is_of_copy(e->id.data))
 		return 0;
 	ident_normalise(e->device[0], &s.typed);
@@ -102,8 +102,8 @@ int resolve_device(struct batch *b, struct queued_event *one, struct fault *f)
 	for (unsigned i = 0; i < h.count && !s.is_found; i++)
 		event_idents(h.input[i].event, seek_same, &s);
 	if (h.count && !s.is_found) {
-		history_compute(&h);
-		lives_prefer(&h.lives, b->member);
+		history_clear(&h);
+		event_set_fold(&b->queue->events, e->device[0]->value, EVENT_SET_ALL, &h);
 		const struct life *l = find_only(&h.lives, e->device[0]->value);
 		if (l && (!*s.typed.scope || has_maker(l, s.typed.scope))
 		    && !may_be_new(l, one, s.typed.value))

@@ -74,7 +74,7 @@ static enum ruling find_verdict(const struct queued_event *one, enum warning w)
 {
 	const bool is_bad_news = event_counts_despite_fork(one->event);
 	/* A workshop may run its tools before it records the arrivals. */
-	const bool is_early_report = w == WARNING_NOT_ARRIVED && one->annex.is_report;
+	const bool is_early_report = w == WARNING_NOT_ARRIVED && one->context.is_report;
 	/* The other workshop has yet to record its shipment. */
 	const bool is_explained = w == WARNING_DISPUTED && event_is_from_workshop(one->event);
 	if (is_bad_news || is_early_report || is_explained
@@ -93,6 +93,15 @@ bool rule_needs_confirmation(const struct queued_event *one, enum warning w)
 const char *warning_code(enum warning w)
 {
 	return rules[w].code;
+}
+
+void warnings_write_set(uint64_t set, struct buffer *out)
+{
+	const size_t start = out->used;
+	for (enum warning w = 0; w < WARNING_COUNT; w++) {
+		if (set & WARNING_BIT(w))
+			write_format(out, "%s%s", out->used > start ? "," : "", rules[w].code);
+	}
 }
 
 int warnings_read_codes(const char *codes, uint64_t *set, struct fault *f)
@@ -149,15 +158,13 @@ static const char in_strict_mode[] =
 	FAULT_WORDS("refused in strict mode, because of the warning %s");
 static const char in_error[] = FAULT_WORDS("not recorded (%s)");
 
-bool fault_is_refusal(const struct fault *f, uint64_t *confirmable)
+bool refusal_is_confirmable(const struct refusal *r)
 {
-	char codes[FAULT_TEXT_MAX];
-	*confirmable = fault_is(f, MESSAGE_SIMILAR_SERIAL) ? WARNING_BIT(WARNING_SIMILAR_NUMBER)
-							   : 0;
-	if ((fault_is(f, unconfirmed) || fault_is(f, in_strict_mode))
-	    && fault_argument(f, 1, codes, sizeof codes))
-		warnings_read_codes(codes, confirmable, &(struct fault){ 0 });
-	return *confirmable || fault_is(f, in_error);
+	for (enum warning w = 0; w < WARNING_COUNT; w++) {
+		if (r->codes & WARNING_BIT(w) && rules[w].verdict == ERROR)
+			return false;
+	}
+	return r->codes;
 }
 
 static void describe_refusal(const struct queued_event *one, const struct warnings *open,
@@ -170,7 +177,7 @@ static void describe_refusal(const struct queued_event *one, const struct warnin
 			  shell_command("%s", similar).text, shell_command("%s", device).text);
 		return;
 	}
-	warnings_write_codes(open, &codes);
+	warnings_write_set(warnings_set(open), &codes);
 	fault_set(why, FAULT_INPUT,
 		  worst == ERROR    ? in_error
 		  : worst == NOTICE ? in_strict_mode
@@ -197,7 +204,7 @@ static void decide(struct batch *b, unsigned position)
 					     [REFUSES_RISKS] = RISK,
 					     [REFUSES_NOTICES] = NOTICE };
 	const struct queued_event *one = &b->queue->event[position];
-	const uint64_t confirmed = b->options.confirmed | one->annex.confirmed;
+	const uint64_t confirmed = b->options.confirmed | one->context.confirmed;
 	struct warnings open = { 0 };
 	enum ruling worst = NOTICE;
 	struct fault why;
@@ -221,6 +228,7 @@ static void decide(struct batch *b, unsigned position)
 	if (worst == RISK && b->options.strictness == REFUSES_NOTICES)
 		worst = NOTICE;
 	describe_refusal(one, &open, worst, &why);
+	why.about = (struct refusal){ .codes = warnings_set(&open) };
 	report_warnings(b, position, b->result.acknowledged + position, true);
 	batch_refuse(b, position, &why);
 }

@@ -42,21 +42,18 @@ static bool is_identified_otherwise(const struct life *l, const struct ident *nu
 	return has_number && has_other;
 }
 
-/* Returns 1 if the device has a serial number or an IMEI, 0 if not, or -1. */
-static int has_public_identifier(struct batch *b, const Trac__Identifier *number)
+/* Returns true if the device has a serial number or an IMEI. */
+static bool has_public_identifier(struct batch *b, const Trac__Identifier *number)
 {
 	struct history h;
 	struct ident id;
+	bool has_one = false;
 	ident_normalise(number, &id);
-	event_set_collect(&b->queue->events, number->value, EVENT_SET_ALL, &h);
-	int rc = 0;
-	if (h.count) {
-		history_compute(&h);
-		for (unsigned i = 0; rc == 0 && i < h.lives.count; i++)
-			rc = is_identified_otherwise(&h.lives.life[i], &id);
-	}
+	event_set_fold(&b->queue->events, number->value, EVENT_SET_ALL, &h);
+	for (unsigned i = 0; i < h.lives.count; i++)
+		has_one |= is_identified_otherwise(&h.lives.life[i], &id);
 	history_clear(&h);
-	return rc;
+	return has_one;
 }
 
 static int add_identifier(struct queued_event *one, Trac__Identifier added, struct fault *f)
@@ -85,10 +82,9 @@ int share_inventory_number(struct batch *b, struct queued_event *one, struct fau
 	struct serial_readings readings;
 	if (!number || e->n_device >= EVENT_IDENTIFIERS_MAX)
 		return 0;
-	const int has_other = has_public_identifier(b, number);
 	serial_readings(number->value, &readings);
-	if (has_other != 0 || readings.count == 0)
-		return has_other < 0 ? -1 : 0;
+	if (readings.count == 0 || has_public_identifier(b, number))
+		return 0;
 	Trac__Identifier shared = *number;
 	shared.value = readings.code[0].text;
 	return add_identifier(one, shared, f);

@@ -138,7 +138,7 @@ void numbers_check_owners(const struct queued_event *one, const struct history *
 /* Only a device in stock can be the one that a tool has read. */
 static bool suggest(struct batch *b, unsigned position, char *number)
 {
-	const bool is_report = b->queue->event[position].annex.is_report;
+	const bool is_report = b->queue->event[position].context.is_report;
 	struct finding *found = batch_finding(b, position);
 	struct history h = { 0 };
 	struct fault ignored; /* The warning then has no suggestion. */
@@ -159,13 +159,13 @@ void numbers_find_similar(struct batch *b, unsigned position)
 	const char *number = event_lookup_key(one->event);
 	struct mistakes mistakes = { 0 };
 	/* A tool makes no typing error, and the machines of a series differ in one character. */
-	if (one->annex.is_report)
+	if (one->context.is_report)
 		identifier_find_look_alikes(&b->client, number, &mistakes);
 	else if (b->queue->suggestions++ < SUGGESTIONS_MAX)
 		identifier_find_mistakes(&b->client, number, true, &mistakes);
 	for (unsigned i = 0; i < mistakes.count && !suggest(b, position, mistakes.value[i]); i++)
 		continue;
-	if (one->annex.is_report && *one->found->similar)
+	if (one->context.is_report && *one->found->similar)
 		one->found->warnings.text[WARNING_SIMILAR_NUMBER] =
 			N_("its number looks like that of a device in stock");
 }

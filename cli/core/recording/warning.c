@@ -268,10 +268,10 @@ void warnings_describe(const struct warnings *w, struct buffer *out)
 	}
 }
 
-void warnings_write_codes(const struct warnings *w, struct buffer *out)
+uint64_t warnings_set(const struct warnings *w)
 {
-	for (enum warning i = warnings_first(w), first = i; i < WARNING_COUNT; i++) {
-		if (w->text[i])
-			write_format(out, "%s%s", i == first ? "" : ",", warning_code(i));
-	}
+	uint64_t set = 0;
+	for (enum warning i = 0; i < WARNING_COUNT; i++)
+		set |= w->text[i] ? WARNING_BIT(i) : 0;
+	return set;
 }

@@ -1,7 +1,8 @@
 /*
  * The review list: files, and parts of files, that need a decision by a person. It is read from the
  * private database (store/private/review_items.h), changed in memory, and saved. Accepted and
- * dismissed items are kept for a while, so that the same file is not listed again.
+ * dismissed items are kept for a while, so that the same file is not listed again. Nobody locks the
+ * list: a save stores only what has changed, and never reverts another person's decision.
  */
 #ifndef TRAC_CLI_REVIEW_H
 #define TRAC_CLI_REVIEW_H
@@ -24,30 +25,34 @@ struct waiting_item {
 	char *file, *format, *what, *why; /* owned */
 	char *what_parts, *why_parts;     /* owned; of a fault, to show them in French, or NULL */
 	char *reason;                     /* owned; reason for a dismissal, or NULL */
-	char *likely;  /* owned; serial of the device that is probably meant, or NULL */
-	char *row;     /* owned; the fields of a row of a list as JSON, or NULL */
-	char *event;   /* owned; reference of the event that it became, or NULL */
-	int64_t at_ms; /* when it was added */
-	bool changed;  /* since it was read or saved */
+	char *likely;         /* owned; serial of the device that is probably meant, or NULL */
+	char *row;            /* owned; the fields of a row of a list as JSON, or NULL */
+	char *event;          /* owned; reference of the event that it became, or NULL */
+	int64_t at_ms;        /* when it was added */
+	struct refusal about; /* the data of `why`, without a line */
+	enum item_state stored_state;       /* when it was read or saved */
+	bool has_new_reason, has_new_event; /* since then */
 };
 
 struct waiting {
-	int lock;         /* -1: opened read-only */
-	const char *home; /* borrowed */
+	const char *home; /* borrowed; NULL unless the list is open */
 	unsigned count, room, last;
 	unsigned last_stored;      /* the highest number when the list was read or saved */
 	struct waiting_item *item; /* owned; sorted by number */
 };
 
-/* Reads the list. An item whose event was withdrawn is pending again, if tracd answers. With
- * `write`, other imports and reviews are excluded until waiting_close(), and FAULT_BUSY means that
- * one is running. Call waiting_close() also after a failure. */
-int waiting_open(struct waiting *r, const char *home, bool write, struct fault *f);
-/* Stores the items that have changed, in one transaction. New items need no `write`, and get other
- * numbers if somebody has taken theirs. */
+/* Reads the list. An item whose event was withdrawn is pending again, if tracd answers. Call
+ * waiting_close() also after a failure. */
+int waiting_open(struct waiting *r, const char *home, struct fault *f);
+/* Stores the items that have changed, in one transaction. New items get other numbers if somebody
+ * has taken theirs, and are left out if somebody has listed the same. */
 int waiting_save(struct waiting *r, struct fault *f);
+/* Fails if somebody else has decided about the item since it was read. */
+int waiting_check_unchanged(const struct waiting *r, const struct waiting_item *i, struct fault *f);
 void waiting_close(struct waiting *r);
 
+/* Restores the fault for which an item waits. */
+void waiting_read_reason(const struct waiting_item *i, struct fault *out);
 /* Both return NULL if the item is not in the list. */
 struct waiting_item *waiting_find(struct waiting *r, const struct hash *hash, unsigned line);
 struct waiting_item *waiting_number(struct waiting *r, unsigned number);

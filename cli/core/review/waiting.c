@@ -1,24 +1,19 @@
 /* Reads and writes the review list. What was accepted and taken back since waits again. */
+#include "cli/core/output/text.h"
+#include "cli/core/recording/recording.h"
 #include "cli/core/review/review.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
-#include <unistd.h>
 
-#include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/provenance/provenance.h"
 #include "proto/base/array.h"
 #include "proto/base/limits.h"
 #include "store/private/review_items.h"
-
-#define BACK "its event was taken back"
 
 static const char *const state_name[] = {
 	[ITEM_WAITS] = "waits", [ITEM_ACCEPTED] = N_("accepted"),
@@ -85,7 +80,6 @@ static struct waiting_item *item_new(struct waiting *r)
 
 static int item_read(void *ctx, const struct review_row *row, struct fault *f)
 {
-	(void)f;
 	struct waiting *r = ctx;
 	const char *const text[TEXTS] = { row->file, row->format, row->what, row->why,
 					  row->what_parts, row->why_parts, row->likely, row->reason,
@@ -102,7 +96,16 @@ static int item_read(void *ctx, const struct review_row *row, struct fault *f)
 	for (size_t k = 0; k < TEXTS; k++)
 		set_parts(text_at(i, k), text[k]);
 	set_parts(&i->row, row->row_json);
-	return 0;
+	i->stored_state = i->state;
+	i->about.causes = (unsigned)row->causes;
+	snprintf(i->about.field, sizeof i->about.field, "%s", row->field);
+	return *row->codes ? warnings_read_codes(row->codes, &i->about.codes, f) : 0;
+}
+
+void waiting_read_reason(const struct waiting_item *i, struct fault *out)
+{
+	fault_take(out, FAULT_INPUT, i->why, i->why_parts);
+	out->about = i->about;
 }
 
 /* Has the item wait again of which that event was made. */
@@ -113,14 +116,14 @@ static void reopen(struct waiting *r, const char *reference)
 		struct waiting_item *item = &r->item[i];
 		if (item->state != ITEM_ACCEPTED || !item->event || strcmp(item->event, reference))
 			continue;
-		fault_take(&why, FAULT_INPUT, item->why, item->why_parts);
-		/* taken back once more, it says so already */
-		if (strncmp(why.text, BACK, sizeof BACK - 1))
-			fault_prefix(&why, BACK);
+		waiting_read_reason(item, &why);
+		if (!(item->about.causes & CAUSE_UNDONE))
+			fault_prefix(&why, "its event was taken back");
+		item->about.causes |= CAUSE_UNDONE;
 		set_text(&item->why, why.text);
 		set_parts(&item->why_parts, why.parts);
 		item->state = ITEM_WAITS;
-		item->changed = true;
+		item->has_new_reason = true;
 	}
 }
 
@@ -153,28 +156,11 @@ static void ask_back(struct waiting *r, const char *home)
 	}
 }
 
-/* An import or review may wait for a person for minutes, so it cannot hold a transaction. */
-static int lock_out_others(struct waiting *r, struct fault *f)
+int waiting_open(struct waiting *r, const char *home, struct fault *f)
 {
-	char folder[PATH_MAX];
-	if (!home_path(r->home, PRIVATE_DIRECTORY, folder))
-		return fault_set(f, FAULT_USAGE, "%.100s...: the path is too long", r->home);
-	r->lock = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (r->lock < 0)
-		return fault_set(f, FAULT_IO, "%s: cannot be opened: %s", folder, strerror(errno));
-	if (flock(r->lock, LOCK_EX | LOCK_NB) < 0)
-		return fault_set(f, FAULT_BUSY, "%s: another import or review is running. Wait "
-						"until it has finished", folder);
-	return 0;
-}
-
-int waiting_open(struct waiting *r, const char *home, bool write, struct fault *f)
-{
-	struct private_db *db = private_open(home, write ? PRIVATE_WRITE : PRIVATE_READ, f);
-	*r = (struct waiting){ .lock = -1, .home = home };
-	int rc = !db ? -1 : write ? lock_out_others(r, f) : 0;
-	if (rc == 0)
-		rc = review_items_select(db, item_read, r, f);
+	struct private_db *db = private_open(home, PRIVATE_READ, f);
+	*r = (struct waiting){ .home = home };
+	const int rc = db ? review_items_select(db, item_read, r, f) : -1;
 	private_close(db);
 	r->last_stored = r->last;
 	if (rc == 0)
@@ -182,49 +168,72 @@ int waiting_open(struct waiting *r, const char *home, bool write, struct fault *
 	return rc;
 }
 
-/* A stream adds items while an import or a review is running. */
-static int renumber(struct waiting *r, struct private_db *db, struct fault *f)
+int waiting_check_unchanged(const struct waiting *r, const struct waiting_item *i, struct fault *f)
 {
-	const int64_t last = review_items_last(db, f);
-	const unsigned taken = last > r->last_stored ? (unsigned)last - r->last_stored : 0;
-	for (struct waiting_item *i = r->item; i < r->item + r->count; i++)
-		i->number += i->number > r->last_stored ? taken : 0;
-	r->last_stored = r->last += taken;
-	return last < 0 ? -1 : 0;
+	struct private_db *db = private_open(r->home, PRIVATE_READ, f);
+	const int is_same = db ? review_items_have_state(db, i->number, state_name[i->stored_state], f) : -1;
+	private_close(db);
+	if (is_same != 0)
+		return is_same < 0 ? -1 : 0;
+	return fault_set(f, FAULT_BUSY, "somebody else has just decided about review item %u. Run "
+					"trac review --all to see it", i->number);
 }
 
-static int store_changed(const struct waiting *r, struct private_db *db, struct fault *f)
+static bool has_changed(const struct waiting_item *i)
+{
+	return i->has_new_reason || i->has_new_event;
+}
+
+static int store_item(struct private_db *db, const struct waiting_item *i, bool is_new, struct fault *f)
 {
 	const struct hash none = { .b = { 0 } };   /* a row of a list has no copy */
-	for (const struct waiting_item *i = r->item; i < r->item + r->count; i++) {
-		const struct review_row row = {
-			.number = i->number, .state = state_name[i->state], .sha256 = i->hash,
-			.kept = hash_equal(&i->kept, &none) ? i->hash : i->kept, .line = i->line,
-			.ms = i->at_ms, .file = i->file, .format = i->format, .what = i->what,
-			.why = i->why, .what_parts = i->what_parts, .why_parts = i->why_parts,
-			.likely = i->likely, .reason = i->reason, .event = i->event,
-			.row_json = i->row,
-		};
-		if (i->changed && review_items_store(db, &row, f) < 0)
+	struct buffer codes = { .max = FAULT_PARTS_MAX };
+	warnings_write_set(i->about.codes, &codes);
+	const struct review_row row = {
+		.number = i->number, .state = state_name[i->state], .sha256 = i->hash,
+		.kept = hash_equal(&i->kept, &none) ? i->hash : i->kept, .line = i->line,
+		.ms = i->at_ms, .file = i->file, .format = i->format, .what = i->what,
+		.why = i->why, .what_parts = i->what_parts, .why_parts = i->why_parts,
+		.likely = i->likely, .reason = i->reason, .event = i->event, .row_json = i->row,
+		.codes = text_end(&codes), .field = i->about.field, .causes = i->about.causes,
+	};
+	const int rc = is_new ? review_items_add(db, &row, f)
+		: review_items_update(db, &row, state_name[i->stored_state], i->has_new_reason, f);
+	buffer_clear(&codes);
+	return rc;
+}
+
+static int store_changed(struct waiting *r, struct private_db *db, struct fault *f)
+{
+	const int64_t last = review_items_last(db, f);
+	const unsigned known = r->last_stored, taken = last > known ? (unsigned)last - known : 0;
+	if (last < 0)
+		return -1;
+	for (struct waiting_item *i = r->item; i < r->item + r->count; i++) {
+		i->number += i->number > known ? taken : 0;
+		if (has_changed(i) && store_item(db, i, i->number > known, f) < 0)
 			return -1;
 	}
+	r->last_stored = r->last += taken;
 	return review_items_prune(db, WAITING_DECIDED_KEPT, f);
 }
 
 int waiting_save(struct waiting *r, struct fault *f)
 {
-	bool has_changed = false;
+	bool is_due = false;
 	for (unsigned i = 0; i < r->count; i++)
-		has_changed |= r->item[i].changed;
-	if (!has_changed)
+		is_due |= has_changed(&r->item[i]);
+	if (!is_due)
 		return 0;
 	struct private_db *db = private_open(r->home, PRIVATE_WRITE, f);
 	int rc = db ? private_begin(db, f) : -1;
 	if (rc == 0)
-		rc = private_end(db, renumber(r, db, f) < 0 ? -1 : store_changed(r, db, f), f);
+		rc = private_end(db, store_changed(r, db, f), f);
 	private_close(db);
-	for (unsigned i = 0; rc == 0 && i < r->count; i++)
-		r->item[i].changed = false;
+	for (unsigned i = 0; rc == 0 && i < r->count; i++) {
+		r->item[i].has_new_reason = r->item[i].has_new_event = false;
+		r->item[i].stored_state = r->item[i].state;
+	}
 	return rc;
 }
 
@@ -233,9 +242,7 @@ void waiting_close(struct waiting *r)
 	for (unsigned i = 0; i < r->count; i++)
 		item_clear(&r->item[i]);
 	free(r->item);
-	if (r->lock >= 0)
-		close(r->lock);
-	*r = (struct waiting){ .lock = -1 };
+	*r = (struct waiting){ 0 };
 }
 
 struct waiting_item *waiting_find(struct waiting *r, const struct hash *hash, unsigned line)
@@ -292,7 +299,8 @@ struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *l
 		else
 			set_parts(text_at(i, k), text);
 	}
-	i->changed = true;
+	i->about = like->about;
+	i->has_new_reason = true;
 	return i;
 }
 
@@ -305,6 +313,7 @@ struct waiting_item *waiting_add_action(struct waiting *r, const char *source,
 	const char *word = fields_value(action, "action");
 	struct waiting_item like = { .file = (char *)source, .format = (char *)"list",
 				     .why = (char *)why->text, .why_parts = (char *)why->parts,
+				     .about = why->about,
 				     .at_ms = clock_now_ms() };
 	struct fields row = { 0 };
 	char now[30];
@@ -328,7 +337,7 @@ int waiting_keep_action(const char *home, const char *source, const struct field
 			const uint8_t id[EVENT_ID_SIZE], const struct fault *why, struct fault *f)
 {
 	struct waiting r;
-	const bool is_kept = waiting_open(&r, home, false, f) == 0
+	const bool is_kept = waiting_open(&r, home, f) == 0
 			     && waiting_add_action(&r, source, action, id, why, f)
 			     && waiting_save(&r, f) == 0;
 	waiting_close(&r);
@@ -349,7 +358,7 @@ void waiting_became(struct waiting_item *i, const char *event)
 	free(i->event);
 	i->reason = NULL;
 	i->event = event ? strdup(event) : NULL;
-	i->changed = true;
+	i->has_new_event = true;
 }
 
 void waiting_dismiss(struct waiting_item *i, const char *reason)
@@ -367,7 +376,8 @@ void waiting_dismiss(struct waiting_item *i, const char *reason)
 	i->row = NULL;
 	i->reason = why;
 	i->state = ITEM_DISMISSED;
-	i->changed = true;
+	i->about = (struct refusal){ 0 };
+	i->has_new_reason = true;
 }
 
 bool waiting_is_whole(const struct waiting *r, const struct waiting_item *i)

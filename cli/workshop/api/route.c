@@ -255,14 +255,11 @@ static int fault_status(const struct fault *f)
 
 int api_reject_fault(struct api_call *call, const struct fault *why)
 {
-	char field[128] = "";
 	struct fault cause = *why, *f = &cause;
 	home_blame_settings(call->context->home, f);
 	const int status = fault_status(f);
-	if (status < 500) {
-		fault_field(f, field, sizeof field);
-		return api_reject(call, status, field, "%s", f->text);
-	}
+	if (status < 500)
+		return api_reject(call, status, f->about.field, "%s", f->text);
 	fprintf(call->context->err, "error: %s\n", f->text);
 	return api_reject(call, status, NULL, "%s The log of trac api gives the reason.",
 			  status == 503   ? "The node cannot answer now. Try again later."

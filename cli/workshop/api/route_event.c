@@ -69,14 +69,12 @@ const struct api_route api_route_event = {
 
 static int reject_edit(struct api_call *call, const struct fault *f)
 {
-	char field[FIELD_NAME_SIZE];
 	if (f->code == FAULT_ABSENT)
 		return api_reject(call, 404, "id",
 				  "This node has no event with this id or reference.");
 	if (f->code != FAULT_INPUT && f->code != FAULT_USAGE)
 		return -1;
-	return api_reject(call, 422, fault_field(f, field, sizeof field) ? field : NULL, "%s",
-			  f->text);
+	return api_reject(call, 422, *f->about.field ? f->about.field : NULL, "%s", f->text);
 }
 
 static int handle_edit(struct api_call *call, struct fault *f)

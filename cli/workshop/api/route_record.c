@@ -17,12 +17,16 @@
 #include "cli/workshop/api/objects.h"
 #include "cli/workshop/api/route.h"
 #include "proto/event/id.h"
-#include "proto/input/input.h"
 
 #define BODY_MAX (8 * 1024 * 1024)
 #define EVENTS_MAX 10000
 /* Invalid events that one response lists. */
 #define ERRORS_MAX 100
+
+struct listed_action {
+	struct fields fields;
+	uint8_t id[EVENT_ID_SIZE]; /* unless the fields have one */
+};
 
 struct submission {
 	struct api_call *call;
@@ -34,20 +38,18 @@ struct submission {
 };
 
 /* Returns the field of the request that an error is about, or NULL. */
-static const char *find_field(const struct fields *event, const struct fault *why,
-			      char room[FIELD_NAME_SIZE])
+static const char *find_field(const struct fields *event, const struct fault *why)
 {
-	const char *name = fields_value(event, statement_action_key(event));
-	const struct action *action;
+	const char *name = fields_value(event, statement_action_key(event)),
+		   *field = why->about.field;
+	const struct action_type *action;
 	const struct kind *k = name ? statement_find_kind(name, &action, &(struct fault){ 0 })
 				    : NULL;
-	if (fault_is(why, draft_unknown_field) || fault_is(why, draft_mistyped_field))
-		return fault_argument(why, 2, room, FIELD_NAME_SIZE) ? room : NULL;
-	if (!fault_field(why, room, FIELD_NAME_SIZE))
+	if (!*field)
 		return event->count && !k ? "kind" : NULL;
 	/* The checks of a finished event write received.origin for origin. */
 	const size_t size = k ? strlen(k->name) : 0;
-	return k && !strncmp(room, k->name, size) && room[size] == '.' ? room + size + 1 : room;
+	return k && !strncmp(field, k->name, size) && field[size] == '.' ? field + size + 1 : field;
 }
 
 static json_t *list_codes(uint64_t warnings)
@@ -63,12 +65,9 @@ static json_t *list_codes(uint64_t warnings)
 /* Keeps the errors in the order of the request. */
 static void add_error(struct submission *r, unsigned index, const struct fault *why)
 {
-	char room[FIELD_NAME_SIZE];
-	uint64_t confirmable;
+	const uint64_t confirmable = refusal_is_confirmable(&why->about) ? why->about.codes : 0;
+	const char *field = find_field(&r->action[index].fields, why);
 	size_t at = json_array_size(r->errors);
-	const char *field = fault_is_refusal(why, &confirmable)
-				    ? NULL
-				    : find_field(&r->action[index].fields, why, room);
 	while (at > 0 && number_in(json_array_get(r->errors, at - 1), "index") > index)
 		at--;
 	json_array_insert_new(r->errors, at,
@@ -110,7 +109,6 @@ static int read_events(struct submission *r, struct fault *f)
 					  "A request may have %d events of at most %d bytes each.",
 					  EVENTS_MAX, LINE_MAX_BYTES);
 		struct listed_action *one = &r->action[r->count++];
-		one->line = r->count;
 		random_event_id(clock_now_ms() + r->count, one->id);
 		if (fields_from_json(&one->fields, (const char *)text.data, text.size, f) == 0)
 			continue;
@@ -136,15 +134,48 @@ static bool has_error(const struct submission *r, unsigned index)
 	return false;
 }
 
-static bool note_refused(void *submission, unsigned line, const struct fault *why)
+static bool note_refused(void *submission, const struct fault *why)
 {
 	struct submission *r = submission;
+	const unsigned line = why->about.line ? why->about.line : 1;
 	struct fault own = *why;
 	if (!is_invalid(r, &own))
 		return false;
 	if (!has_error(r, line - 1))
 		add_error(r, line - 1, why);
 	return json_array_size(r->errors) < ERRORS_MAX;
+}
+
+static int add_listed(struct submission *r, unsigned index, struct fault *f)
+{
+	struct batch *b = &r->batch;
+	struct action a = { .line = index + 1 };
+	memcpy(a.id, r->action[index].id, sizeof a.id);
+	if (batch_reserve(b, ACTION_EVENTS_MAX, f) < 0)
+		return -1;
+	int rc = action_read_fields(&a, &r->action[index].fields, f) < 0
+			 ? -1
+			 : batch_add_action(b, &a, f);
+	action_clear(&a);
+	if (rc == 0 || b->result.stopped_at)
+		return rc;
+	f->about.line = a.line;
+	return b->options.is_dry_run && note_refused(r, f) ? 0 : -1;
+}
+
+static int record_all(struct submission *r, struct fault *f)
+{
+	struct hashtable devices = {};
+	int rc = 0;
+	for (unsigned i = 0; rc == 0 && i < r->count; i++) {
+		batch_expect_fields(&r->batch, &r->action[i].fields);
+		rc = action_count_row(&devices, &r->action[i].fields, f);
+		f->about.line = i + 1;
+	}
+	hashtable_clear(&devices);
+	for (unsigned i = 0; rc == 0 && i < r->count; i++)
+		rc = add_listed(r, i, f);
+	return rc < 0 ? -1 : batch_send(&r->batch, f);
 }
 
 /* A trial goes on after an error, to list all of them. */
@@ -158,29 +189,29 @@ static int send_events(struct submission *r, bool is_trial, struct fault *f)
 		.strictness = api_boolean(r->call, "strict") ? REFUSES_NOTICES
 							     : REFUSES_CONTRADICTIONS,
 		.is_dry_run = is_trial,
+		.gives_tokens = true,
 		.no_names = api_boolean(r->call, "no_names"),
 	};
 	b->listener = (struct batch_listener){ .refused = is_trial ? note_refused : NULL,
 					       .ctx = r };
-	if (actions_record(b, r->action, r->count, f) < 0) {
-		fault_unprefix(f, "line %u");
+	if (record_all(r, f) < 0) {
 		fault_unprefix(f, "event %u of %u");
 		if (!is_invalid(r, f))
 			return api_reject_fault(r->call, f);
-		note_refused(r, b->result.stopped_at ? b->result.stopped_at : 1, f);
+		note_refused(r, f);
 	}
 	return json_array_size(r->errors) ? reject_events(r) : 0;
 }
 
 static bool is_failed_wipe(const struct fields *action)
 {
-	struct statement s;
-	const bool is_read = statement_read_fields(&s, action, &(struct fault){ 0 }) == 0;
-	const char *result = is_read && form_is_wipe(s.kind) ? fields_value(&s.event, "result")
+	struct action s = {};
+	const bool is_read = action_read_fields(&s, action, &(struct fault){ 0 }) == 0;
+	const char *result = is_read && form_is_wipe(s.kind) ? fields_value(&s.fields, "result")
 							     : NULL;
 	const bool has_failed =
 		result && word_value(&trac__outcome__descriptor, result) != TRAC__OUTCOME__SUCCESS;
-	statement_clear(&s);
+	action_clear(&s);
 	return has_failed;
 }
 

@@ -12,15 +12,25 @@
 #include "cli/workshop/app/form_edit.h"
 #include "cli/workshop/web/listing.h"
 
+/* Completes the donor of an arrival, and submits the form. */
+static int submit(struct action *said, struct fields *answers, bool is_dry_run, struct fault *f)
+{
+	struct donor donor;
+	if (said->type->is_gift && action_complete_donor(said->selection, answers, &donor, f) < 0)
+		return -1;
+	said->fields = *answers;
+	/* The form shows the warnings beside its preview. */
+	said->confirmed = is_dry_run ? UINT64_MAX : 0;
+	return selection_submit(said, is_dry_run, f);
+}
+
 static int do_act(struct visit *v, struct selection *a, const uint32_t *mark,
 		  struct fields *answers, struct fault *f)
 {
 	const bool is_tray = *visit_arg(v, "tray");
-	struct action_request said = { .action = action_named(visit_arg(v, "act")),
-				       .answers = answers,
-				       .worker = visit_who(v) };
+	struct action said = { FROM_FORM, action_named(visit_arg(v, "act")), *answers, .selection = a, .worker = visit_who(v) };
 	bool is_other = false;
-	if (!said.action || hex_read(said.id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0 || !a->count)
+	if (!said.type || hex_read(said.id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0 || !a->count)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
 	/* recorded since they were shown, and not by this act itself */
 	for (unsigned i = 0; i < a->count; i++)
@@ -33,9 +43,9 @@ static int do_act(struct visit *v, struct selection *a, const uint32_t *mark,
 	} else {
 		if (is_tray && tray_sending(v, f) < 0)
 			return -1;
-		const int rc = said.action->id == ACTION_EDITED
+		const int rc = said.type->id == ACTION_EDITED
 				       ? edit_submit(v, a, &said, f)
-				       : action_record_with_donor(a, &said, answers, f);
+				       : submit(&said, answers, false, f);
 		if (rc == 0) {
 			/* A form that is sent again confirms what it recorded the first time. */
 			v->sent_ms = 1;
@@ -57,7 +67,7 @@ static int do_act(struct visit *v, struct selection *a, const uint32_t *mark,
 		return tray_show(v, a, f);
 	if (!a->device->is_open)
 		return fault_set(f, FAULT_INPUT, "%s", text_end(&a->notes));
-	device_write(v, a, said.action, answers);
+	device_write(v, a, said.type, answers);
 	return 0;
 }
 
@@ -84,17 +94,16 @@ void form_answer_preview_with(struct visit *v, const char *sentence, const char 
 /* Answers with the sentence of what would be recorded, or with the reason for a refusal. */
 static int do_preview(struct visit *v, struct selection *a, struct fields *answers, struct fault *f)
 {
-	const struct action_request said = { .action = action_named(visit_arg(v, "act")),
-				       .answers = answers, .worker = "" };
+	struct action said = { FROM_FORM, action_named(visit_arg(v, "act")), .selection = a };
 	struct buffer *text = text_new();
-	if (!said.action || !a->count)
+	if (!said.type || !a->count)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
-	if (said.action->id == ACTION_EDITED)
+	if (said.type->id == ACTION_EDITED)
 		return edit_answer_preview(v, a, answers, f);
 	buffer_reset(&a->notes);
-	struct donor donor;
-	const int rc = said.action->is_gift && action_complete_donor(a, answers, &donor, f) < 0
-		? -1 : action_preview(a, &said, text, f);
+	const int rc = submit(&said, answers, true, f);
+	if (rc == 0)
+		action_describe_request(&said, text);
 	if (rc < 0 && f->code != FAULT_INPUT)
 		return -1;
 	form_answer_preview(v, rc == 0 ? text_end(text) : NULL,
@@ -132,7 +141,7 @@ static int web_act(struct visit *v, struct fault *f)
 	if (rc < 0 && f->code == FAULT_UNAVAILABLE && count == 1 && !*visit_arg(v, "tray")
 	    && !is_preview && activity_parse_name(visit_arg(v, "act")) != ACTION_EDITED)
 		tray_press(v, *device, &answers);      /* a tray keeps its own */
-	action_clear(&a);
+	selection_clear(&a);
 	fields_clear(&answers);
 	free(device);
 	free(mark);

@@ -22,7 +22,7 @@ const char *device_hand_over_name(const Trac__MadeAvailable *b)
 	};
 	if (b->mode <= 0 || (size_t)b->mode >= sizeof action / sizeof *action)
 		return _("Handed over");
-	const struct action *k = action_named(action[b->mode]);
+	const struct action_type *k = action_named(action[b->mode]);
 	return lang_plural(k->one, k->many, 1);
 }
 

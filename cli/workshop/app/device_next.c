@@ -12,7 +12,7 @@
 /* For how long the last arrival is offered again: unloading a van may go on after lunch. */
 #define AGAIN_MS (INT64_C(4) * 3600 * 1000)
 
-static bool applies_to_any(const struct selection *a, const struct action *k)
+static bool applies_to_any(const struct selection *a, const struct action_type *k)
 {
 	for (unsigned i = 0; i < a->count; i++) {
 		if (action_check(&a->device[i], k->id).is_offered)
@@ -30,7 +30,7 @@ static bool are_all_ready(const struct selection *a)
 }
 
 /* An action that has a host is listed only if the form of the host is of no use. */
-static bool is_listed(const struct selection *a, const struct action *k)
+static bool is_listed(const struct selection *a, const struct action_type *k)
 {
 	if (!applies_to_any(a, k))
 		return false;
@@ -47,7 +47,7 @@ void device_write_actions(struct visit *v, const struct selection *a, const char
 	};
 	const bool is_lent = a->count == 1 && edit_loan(a->device)
 			     && !action_is_with_partner(&a->device->known);
-	const struct action *k;
+	const struct action_type *k;
 	html(v, "<div class=\"groups\">\n");
 	for (unsigned group = 0; group < GROUP_NONE; group++) {
 		unsigned count = 0;
@@ -67,7 +67,7 @@ void device_write_actions(struct visit *v, const struct selection *a, const char
 	html(v, "</div>\n");
 }
 
-static const char *next_title(const struct device_page *p, const struct action *k)
+static const char *next_title(const struct device_page *p, const struct action_type *k)
 {
 	static const char *const title[ACTIONS_WITH_FORM] = {
 		[ACTION_RECEIVED] = N_("Next step: record its arrival"),
@@ -107,7 +107,7 @@ static const char *next_title(const struct device_page *p, const struct action *
 
 /* --- actions that are recorded with one press --- */
 
-static void begin_record(struct visit *v, const struct selection *a, const struct action *k,
+static void begin_record(struct visit *v, const struct selection *a, const struct action_type *k,
 			 const char *head, const char *rest)
 {
 	ui_record_begin(v, ui_text("<strong>%s</strong>%s", head, rest));
@@ -159,7 +159,8 @@ static bool write_again(struct visit *v, const struct selection *a)
 }
 
 /* Returns false if the history of the device lacks something that a hand-back requires. */
-static bool write_hand_back(struct visit *v, const struct device_page *p, const struct action *k)
+static bool write_hand_back(struct visit *v, const struct device_page *p,
+			    const struct action_type *k)
 {
 	struct form_question question[FORM_QUESTIONS_MAX];
 	action_choose(p->act, p->form, k);
@@ -178,7 +179,7 @@ static bool write_hand_back(struct visit *v, const struct device_page *p, const 
 static bool write_one_press(struct visit *v, const struct device_page *p,
 			    const struct action_offer *o)
 {
-	const struct action *k = action_get(o->id);
+	const struct action_type *k = action_get(o->id);
 	struct buffer *text = text_new();
 	if (k->id == ACTION_HANDED_BACK)
 		return write_hand_back(v, p, k);
@@ -217,16 +218,17 @@ static const char *action_query(const struct visit *v, const struct device_page 
 	return ui_text("?%s%sact=", settled, *visit_arg(v, "new") ? "new=1&amp;" : "");
 }
 
-static const char *tab(const char *path, const struct action *k, const struct action *current)
+static const char *tab(const char *path, const struct action_type *k,
+		       const struct action_type *current)
 {
 	return ui_text("<a href=\"%s%s\"%s>%s</a>\n", path, activity_name(k->id),
 		       k == current ? " aria-current=\"true\"" : "", _(k->verb));
 }
 
 const char *device_action_tabs(const struct visit *v, const struct device_page *p,
-			       const struct action *k)
+			       const struct action_type *k)
 {
-	const struct action *other = action_alternative(k);
+	const struct action_type *other = action_alternative(k);
 	if (!other || !applies_to_any(p->act, other))
 		return NULL;
 	const char *path = ui_text("/device/%s%s", coded(p->form->typed), action_query(v, p));
@@ -246,7 +248,7 @@ void device_write_next(struct visit *v, const struct device_page *p)
 	if (!records)
 		html(v, "<div class=\"actions\">\n");
 	for (unsigned i = 0; i < count; i++) {
-		const struct action *k = action_get(offer[i].id);
+		const struct action_type *k = action_get(offer[i].id);
 		if (i > 0 && k->id == offer->id)
 			continue;
 		html(v, "<a class=\"button%s\" href=\"%s%s\">%s…</a>\n",

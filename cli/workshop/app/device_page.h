@@ -61,7 +61,7 @@ void device_write_history(struct visit *v, const struct device_page *p);
 void device_write_next(struct visit *v, const struct device_page *p);
 /* Returns the tabs that switch between an action and its alternative, or NULL if it has none. */
 const char *device_action_tabs(const struct visit *v, const struct device_page *p,
-			       const struct action *k);
+			       const struct action_type *k);
 /* Links to the forms of the actions that apply to any of the devices, by group. path: of the page,
  * up to the action's name. */
 void device_write_actions(struct visit *v, const struct selection *a, const char *path);

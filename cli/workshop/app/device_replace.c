@@ -75,6 +75,6 @@ int device_replacement_answers(struct visit *v, const char *replaced, struct fie
 	if (rc == 0 && p.hand_over)
 		rc = take_terms(&p, out, f);
 	device_page_close(&p);
-	action_clear(&a);
+	selection_clear(&a);
 	return rc;
 }

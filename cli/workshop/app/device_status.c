@@ -173,7 +173,7 @@ const char *device_badges(const struct form *s, unsigned most)
 
 static const char *participle(const char *action)
 {
-	const struct action *k = action_named(action);
+	const struct action_type *k = action_named(action);
 	return lang_plural(k->one, k->many, 1);
 }
 

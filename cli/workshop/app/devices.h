@@ -42,7 +42,7 @@ int devices_find(struct visit *v, const char *typed, struct fault *f);
 int device_show(struct visit *v, struct fault *f);
 /* The page of the one device that was looked up, with the questions of an act; k NULL: with what
  * usually comes next. */
-void device_write(struct visit *v, struct selection *a, const struct action *k,
+void device_write(struct visit *v, struct selection *a, const struct action_type *k,
 		  const struct fields *answers);
 /* Its model, or what kind of thing it is, as foreign(). */
 const char *device_name(const struct form *s);

@@ -47,7 +47,7 @@ int form_answers(const struct visit *v, struct fields *out, struct fault *f)
 	return rc;
 }
 
-void act_begin(struct visit *v, const struct selection *a, const struct action *k, const char *more)
+void act_begin(struct visit *v, const struct selection *a, const struct action_type *k, const char *more)
 {
 	char id[2 * EVENT_ID_SIZE + 1], text[TEXT_MAX + 12];
 	uint8_t raw[EVENT_ID_SIZE];
@@ -458,7 +458,7 @@ static void write_confirmation(struct visit *v, const struct act_form *f)
 	struct buffer *codes = text_new(), *risk = text_new();
 	if (warnings_first(&w) == WARNING_COUNT)
 		return;
-	warnings_write_codes(&w, codes);
+	warnings_write_set(warnings_set(&w), codes);
 	warnings_describe(&w, risk);
 	html(v, "<fieldset class=\"question\" data-needed><legend>%s</legend>\n<div class=\"chips\">\n",
 	     _("Record it despite the warning?"));

@@ -14,7 +14,7 @@
 struct act_form {
 	const struct selection *act;         /* the devices that it will be recorded of */
 	const struct form *s;          /* the one whose questions are asked */
-	const struct action *kind;
+	const struct action_type *kind;
 	const struct fields *answers;  /* that were given before */
 	const char *close;             /* the page without the form */
 	bool is_tray;                  /* they lie on a tray, which keeps the answers */
@@ -58,7 +58,7 @@ int form_answers(const struct visit *v, struct fields *out, struct fault *f);
 struct action_context act_by(const struct visit *v);
 /* Begins what is sent to /act: the act, its id, and each device by name, with what it was when it
  * was shown. End it with "</form>". */
-void act_begin(struct visit *v, const struct selection *a, const struct action *k,
+void act_begin(struct visit *v, const struct selection *a, const struct action_type *k,
 	       const char *more);
 
 #endif

@@ -100,7 +100,7 @@ static void write_facts(struct visit *v, const struct act_form *f)
 
 void form_write_details(struct visit *v, const struct act_form *f)
 {
-	const struct action *k = f->kind;
+	const struct action_type *k = f->kind;
 	const char *replaced = fields_value(f->answers, ANSWER_REPLACES);
 	if (replaced)
 		form_hidden(v, ANSWER ANSWER_REPLACES, replaced);

@@ -547,14 +547,14 @@ int edit_answer_preview(struct visit *v, struct selection *a, const struct field
 	return has_failed ? -1 : 0;
 }
 
-const char *edit_number_after(const struct selection *a, const struct action_request *said)
+const char *edit_number_after(const struct selection *a, const struct action *said)
 {
 	char name[FIELD_NAME_SIZE];
-	for (enum edit_field field = 0; said->action->id == ACTION_EDITED && field <= EDIT_SERIAL;
+	for (enum edit_field field = 0; said->type->id == ACTION_EDITED && field <= EDIT_SERIAL;
 	     field++) {
 		snprintf(name, sizeof name, FORMER "%s", edit_name(field));
-		const char *former = fields_value(said->answers, name);
-		const char *value = fields_value(said->answers, edit_name(field));
+		const char *former = fields_value(&said->fields, name);
+		const char *value = fields_value(&said->fields, edit_name(field));
 		if (value && value[strspn(value, " ")] && !(former && !strcmp(former, value))
 		    && (field == EDIT_IMEI || !a->device->known.is_phone || !former
 			|| !strcmp(former, a->device->query)))
@@ -563,15 +563,14 @@ const char *edit_number_after(const struct selection *a, const struct action_req
 	return a->device->typed;
 }
 
-int edit_submit(struct visit *v, struct selection *a, const struct action_request *said,
-		struct fault *f)
+int edit_submit(struct visit *v, struct selection *a, const struct action *said, struct fault *f)
 {
 	struct shown_edit e;
 	for (unsigned i = 0; i < a->count; i++) {
 		if (action_find_recorded(a, i, said->id))
 			return 0;
 	}
-	open_edit(&e, a, said->answers, *visit_arg(v, "tray"));
+	open_edit(&e, a, &said->fields, *visit_arg(v, "tray"));
 	int rc = 1;
 	if (e.refusal.code && e.refusal.code != FAULT_INPUT) {
 		*f = e.refusal;

@@ -14,10 +14,9 @@ int edit_answer_preview(struct visit *v, struct selection *a, const struct field
 			struct fault *f);
 /* Records the form. Returns 1 and records nothing if the user has not seen these changes yet, or
  * if the form will show why they are refused. */
-int edit_submit(struct visit *v, struct selection *a, const struct action_request *said,
-		struct fault *f);
+int edit_submit(struct visit *v, struct selection *a, const struct action *said, struct fault *f);
 /* Returns the number under which the first device is found after any recorded action. */
-const char *edit_number_after(const struct selection *a, const struct action_request *said);
+const char *edit_number_after(const struct selection *a, const struct action *said);
 /* Writes a warning with the effects that the user must see in advance, if there are any. */
 void edit_write_effects(struct visit *v, const json_t *effects);
 

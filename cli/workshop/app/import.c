@@ -715,7 +715,7 @@ static int show_first(struct visit *v)
 	struct waiting r;
 	struct fault ignored;
 	char n[NUMBER_TEXT];
-	const bool is_read = waiting_open(&r, v->web->c->home, false, &ignored) == 0;
+	const bool is_read = waiting_open(&r, v->web->c->home, &ignored) == 0;
 	const unsigned waiting = is_read ? waiting_count(&r) : 0;
 	waiting_close(&r);
 	frame_begin(v, _("Import"));

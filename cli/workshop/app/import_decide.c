@@ -91,13 +91,12 @@ static void decision_begin(struct visit *v, const char *more, uint64_t number)
 /* Offers to confirm the contradictions for which the last answer was refused. */
 static void write_confirmation(struct visit *v, const struct fault *why)
 {
-	uint64_t confirmable;
-	if (!why || !fault_is_refusal(why, &confirmable) || !confirmable)
+	if (!why || !refusal_is_confirmable(&why->about))
 		return;
 	html(v, "<label><input type=\"checkbox\" name=\"%s\" value=\"%s", FIELD_CONFIRM,
 	     foreign(visit_arg(v, FIELD_CONFIRM)));
 	for (enum warning w = 0; w < WARNING_COUNT; w++) {
-		if (confirmable & WARNING_BIT(w))
+		if (why->about.codes & WARNING_BIT(w))
 			html(v, ",%s", warning_code(w));
 	}
 	html(v, "\"> %s</label>\n", _("Record it despite the warning"));
@@ -184,7 +183,7 @@ static void offer_own_disks(struct visit *v)
 	struct waiting r;
 	struct fault ignored;
 	unsigned count = 0, number = 0;
-	const unsigned all = waiting_open(&r, v->web->c->home, false, &ignored) < 0 ? 0 : r.count;
+	const unsigned all = waiting_open(&r, v->web->c->home, &ignored) < 0 ? 0 : r.count;
 	for (unsigned i = 0; i < all; i++) {
 		if (!strcmp(review_likely(&r.item[i]), guess->answer) && !count++)
 			number = r.item[i].number;
@@ -207,7 +206,7 @@ static int show_all(struct visit *v, unsigned refused, const struct fault *why, 
 {
 	struct waiting r;
 	size_t k;
-	const bool is_read = waiting_open(&r, v->web->c->home, false, f) == 0;
+	const bool is_read = waiting_open(&r, v->web->c->home, f) == 0;
 	json_t *j = is_read ? review_list(&r, false) : NULL, *item;
 	waiting_close(&r);
 	if (!j)
@@ -281,19 +280,11 @@ static bool is_beside(const struct waiting_item *a, const struct waiting_item *b
 	return !strncmp(a->file, b->file, folder) && !strchr(b->file + folder, '/');
 }
 
-/* Whether it is about a wipe that did not succeed: see erasure_wait(). */
-static bool is_failure(const struct waiting_item *one)
-{
-	static const char *const result[] = { "\x1e" "failure\x1e", "\x1e" "partial\x1e" };
-	return one->what_parts
-	       && (strstr(one->what_parts, result[0]) || strstr(one->what_parts, result[1]));
-}
-
 void import_questions_write(struct visit *v, bool with_failures)
 {
 	struct waiting r;
 	struct fault ignored;
-	const unsigned all = waiting_open(&r, v->web->c->home, false, &ignored) < 0 ? 0 : r.count;
+	const unsigned all = waiting_open(&r, v->web->c->home, &ignored) < 0 ? 0 : r.count;
 	for (unsigned i = 0; i < all; i++) {
 		const struct waiting_item *one = &r.item[i];
 		const char *slash = strrchr(one->file, '/');
@@ -304,7 +295,7 @@ void import_questions_write(struct visit *v, bool with_failures)
 			if (k < i)
 				break;             /* it was told with that one */
 			count++;
-			failures += is_failure(&r.item[k]);
+			failures += (r.item[k].about.causes & CAUSE_FAILED_WIPE) != 0;
 			for (size_t n = 0; n < GUESSES; n++)
 				of[n] += !strcmp(review_likely(&r.item[k]), guess[n].answer);
 		}
@@ -339,7 +330,7 @@ static int record_likely(const struct visit *v, const struct import_caller *c, c
 			 const char *answer, struct fault *f)
 {
 	struct waiting r;
-	int rc = waiting_open(&r, v->web->c->home, false, f);
+	int rc = waiting_open(&r, v->web->c->home, f);
 	const struct waiting_item *first = rc == 0 ? review_find_number(&r, number, f) : NULL;
 	rc = first ? 0 : -1;
 	for (unsigned i = 0; first && i < r.count; i++) {

@@ -112,7 +112,7 @@ static int write_seen(struct visit *v, struct seen *seen, bool is_foreign, struc
 	html(v, "</div>\n");
 	trays_close(&trays);
 	if (seen->count)
-		action_clear(&a);
+		selection_clear(&a);
 	return rc;
 }
 

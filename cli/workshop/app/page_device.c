@@ -148,7 +148,7 @@ static void write_same(struct visit *v, const struct form *s)
 
 /* --- the page --- */
 
-static void write_form(struct visit *v, const struct device_page *p, const struct action *k,
+static void write_form(struct visit *v, const struct device_page *p, const struct action_type *k,
 		       const struct fields *answers)
 {
 	const char *reserved_for = p->form->known.place.is_reserved ? p->placement.reserved_for
@@ -179,7 +179,7 @@ static void write_form(struct visit *v, const struct device_page *p, const struc
 									    : p->placement.shelf });
 }
 
-static void write_task(struct visit *v, const struct device_page *p, const struct action *k,
+static void write_task(struct visit *v, const struct device_page *p, const struct action_type *k,
 		       const struct fields *answers)
 {
 	if (write_doubt(v, p->form) || !form_is_ready(p->form))
@@ -194,7 +194,7 @@ static void write_task(struct visit *v, const struct device_page *p, const struc
 		device_write_next(v, p);
 }
 
-static void write_columns(struct visit *v, const struct device_page *p, const struct action *k,
+static void write_columns(struct visit *v, const struct device_page *p, const struct action_type *k,
 			  const struct fields *answers)
 {
 	const bool is_known = p->view && !p->form->known.is_new;
@@ -222,7 +222,7 @@ static const char *describe_gaps(const struct visit *v, const struct view *view)
 	return foreign(text_end(gaps));
 }
 
-void device_write(struct visit *v, struct selection *a, const struct action *k,
+void device_write(struct visit *v, struct selection *a, const struct action_type *k,
 		  const struct fields *answers)
 {
 	struct device_page p;
@@ -329,7 +329,7 @@ int device_show(struct visit *v, struct fault *f)
 	else if (rc == 0)
 		device_write(v, &a, action_named(visit_arg(v, "act")), &answers);
 	fields_clear(&answers);
-	action_clear(&a);
+	selection_clear(&a);
 	return rc;
 }
 

@@ -302,7 +302,7 @@ static int read_due(const struct visit *v, struct event_form *e, const struct ac
 		if (rc == 0)
 			rc = fields_add(&e->present, ANSWER_DUE, placed.due, f);
 	}
-	action_clear(&a);
+	selection_clear(&a);
 	return rc;
 }
 

@@ -44,7 +44,7 @@ void undo_button(struct visit *v, const char *name, const char *value, const cha
 /* The receipt for who gave the devices, or the delivery note for who received them. */
 static void write_paper(struct visit *v, const struct activity_entry *one)
 {
-	const struct action *k = action_get(one->action);
+	const struct action_type *k = action_get(one->action);
 	const char *acquired = fields_value(&one->answers, "acquired");
 	if (k && k->is_gift && !(acquired && !strcmp(acquired, "purchase")))
 		html(v, "%s",
@@ -76,7 +76,7 @@ static const char *sentence(const struct visit *v, const struct activity *all,
 
 static const char *icon_of(const struct activity_entry *one)
 {
-	const struct action *k = action_get(one->action);
+	const struct action_type *k = action_get(one->action);
 	if (one->undone_by)
 		return ICON("arrow-counterclockwise");
 	if (!k)

@@ -256,35 +256,34 @@ struct left_events {
 	const struct fields *event;
 };
 
-static bool set_aside(void *left_events, unsigned line, const struct fault *why)
+static bool set_aside(void *left_events, const struct fault *why)
 {
 	const struct left_events *left = left_events;
-	return fault_is_refusal(why, &(uint64_t){ 0 })
-	       && waiting_keep_action(left->home, "trac app", &left->event[line - 1],
+	return why->about.codes
+	       && waiting_keep_action(left->home, "trac app", &left->event[why->about.line - 1],
 				      action_now().id, why, &(struct fault){ 0 })
 			  == 0;
 }
 
 static int web_left(struct visit *v, struct fault *f)
 {
-	char path[PATH_MAX] = "", commune[COMMUNE_SIZE + 1];
+	char path[PATH_MAX] = "";
 	struct fields event[TALK_PENDING_MAX];
-	struct answered_events left = { .commune = commune };
 	struct batch *b = calloc(1, sizeof *b);
 	unsigned count = 0;
 	int rc = 0;
 	if (v->is_post)
 		count = scan_kept_read(KEPT_BY_WEB, v->web->c->home, event, path);
 	if (*path && !*visit_arg(v, "drop")) {
-		home_commune(v->web->c->home, commune);
 		rc = batch_open(b, v->web->c->home, f);
 		b->listener.refused = set_aside;
 		b->listener.ctx = &(struct left_events){ v->web->c->home, event };
-		for (unsigned i = 0; rc == 0 && i < count; i++)
-			rc = answered_add(&left, (struct answered_event){ 0 }, &event[i], f);
+		for (unsigned i = 0; rc == 0 && i < count; i++) {
+			const struct action left = action_from_dialogue(&event[i], i + 1);
+			rc = batch_add_action(b, &left, f);
+		}
 		if (rc == 0)
-			rc = answered_apply(&left, b, false, f);
-		answered_clear(&left);
+			rc = batch_send(b, f);
 		batch_close(b);
 	}
 	if (*path && rc == 0)

@@ -10,6 +10,7 @@
 #include "cli/core/wording/device_type.h"
 #include "cli/workshop/app/devices.h"
 #include "cli/workshop/app/form.h"
+#include "cli/workshop/requests/requests.h"
 #include "daemon/common/random.h"
 #include "store/private/households.h"
 

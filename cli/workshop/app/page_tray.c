@@ -28,7 +28,7 @@ struct load {
 	struct tray *mine;             /* NULL: none */
 	const struct tray_item *last;  /* the newest */
 	struct selection a;
-	const struct action *kind;   /* what happened to them; NULL: not said yet */
+	const struct action_type *kind;   /* what happened to them; NULL: not said yet */
 	struct donor donor;            /* of an arrival */
 	bool has_donor;
 	unsigned goes;                 /* so many of the devices go along */
@@ -86,7 +86,7 @@ static bool is_promised(const struct load *l, unsigned device)
 
 static enum advice_severity judge(struct load *l, unsigned device, struct buffer *why)
 {
-	const struct action *k = l->kind;
+	const struct action_type *k = l->kind;
 	const bool is_repeat = k && is_recorded(l, device);
 	const struct form *s = &l->a.device[device];
 	const struct tray_item *item = l->row[device].item;
@@ -330,7 +330,7 @@ static void write_rows(struct visit *v, const struct load *l, unsigned from, uns
 /* --- the action --- */
 
 /* The actions that come next for most devices, the likeliest first. Returns their number. */
-static unsigned find_likely(const struct load *l, const struct action *out[LIKELY_MAX])
+static unsigned find_likely(const struct load *l, const struct action_type *out[LIKELY_MAX])
 {
 	unsigned wanted[KINDS_MAX] = { 0 }, count = 0;
 	for (unsigned i = 0; i < l->a.count; i++) {
@@ -358,7 +358,7 @@ static unsigned find_likely(const struct load *l, const struct action *out[LIKEL
 /* Asks which action it is. */
 static void write_choice(struct visit *v, const struct load *l)
 {
-	const struct action *likely[LIKELY_MAX];
+	const struct action_type *likely[LIKELY_MAX];
 	const unsigned count = find_likely(l, likely);
 	html(v, "<section class=\"card next\"><h2 id=\"act\">%s</h2>\n<div class=\"actions\">\n",
 		l->a.count > 1 ? _("What happened to all these devices?")
@@ -377,11 +377,11 @@ static void write_choice(struct visit *v, const struct load *l)
 /* The chosen action, its alternative, and likely ones with a short name, in the order of work. */
 static void write_tabs(const struct load *l, struct buffer *out)
 {
-	const struct action *likely[LIKELY_MAX], *k;
+	const struct action_type *likely[LIKELY_MAX], *k;
 	unsigned count = find_likely(l, likely);
 	bool is_tab[KINDS_MAX] = { false };
 	size_t room = TAB_BYTES;
-	const struct action *const chosen[] = { l->kind, action_alternative(l->kind) };
+	const struct action_type *const chosen[] = { l->kind, action_alternative(l->kind) };
 	for (unsigned i = 0; i < count + 2; i++) {
 		k = i < 2 ? chosen[i] : likely[i - 2];
 		const size_t size = k ? strlen(_(k->verb)) + 3 : 0;
@@ -633,7 +633,7 @@ static void write_first(struct visit *v, const struct trays *all)
 		   "of them. The devices stay in the list for the next action."));
 	html(v, "<div class=\"actions centred\">\n");
 	for (unsigned i = 0; i < sizeof often / sizeof *often; i++) {
-		const struct action *k = action_named(often[i]);
+		const struct action_type *k = action_named(often[i]);
 		html(v, "<a class=\"button\" href=\"/tray?act=%s\">%s…</a>\n", activity_name(k->id),
 		     _(k->verb));
 	}
@@ -664,7 +664,7 @@ int tray_show(struct visit *v, struct selection *refused, struct fault *f)
 			write_first(v, &l.all);
 		frame_end(v);
 	}
-	action_clear(&l.a);
+	selection_clear(&l.a);
 	free(l.row);
 	free(l.lacking);
 	stock_clear(&l.counted.listed);

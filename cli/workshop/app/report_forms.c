@@ -199,22 +199,21 @@ static int record_entry(const struct visit *v, struct fault *f)
 {
 	const struct entry_form *form = find_form(visit_arg(v, "entry"));
 	struct buffer summary = { .max = FORM_LINE_MAX };
-	struct fields event = { 0 };
-	uint8_t id[EVENT_ID_SIZE];
-	if (!form || hex_read(id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0)
+	struct action a = { .source = FROM_EVENT };
+	if (!form || hex_read(a.id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");
 	struct batch *r = calloc(1, sizeof *r);
 	int rc = batch_open(r, v->web->c->home, f);
 	if (rc == 0
-	    && (read_entry(v, form, &event, &summary, f) < 0
-		|| batch_add_typed(r, &event, defaults_with_id(id), f) < 0 || batch_send(r, f) < 0))
+	    && (read_entry(v, form, &a.fields, &summary, f) < 0 || batch_add_action(r, &a, f) < 0
+		|| batch_send(r, f) < 0))
 		rc = -1;
 	activity_set_worker(visit_who(v));
 	if (rc == 0)
 		activity_add_batch(r, ACTION_REPORTED, text_end(&summary), false);
 	batch_close(r);
 	free(r);
-	fields_clear(&event);
+	action_clear(&a);
 	buffer_clear(&summary);
 	return rc;
 }

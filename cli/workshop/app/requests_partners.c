@@ -81,7 +81,7 @@ static int write_list(struct visit *v, struct fault *f)
 static int write_form(struct visit *v, char *device, struct fault *f)
 {
 	const struct action_context by = act_by(v);
-	const struct action *k = action_get(ACTION_PASSED_ON);
+	const struct action_type *k = action_get(ACTION_PASSED_ON);
 	struct selection a;
 	const int rc = action_select(&a, &by, &device, 1, f);
 	if (rc == 0 && action_is_with_partner(&a.device->known) && action_choose(&a, a.device, k))
@@ -95,7 +95,7 @@ static int write_form(struct visit *v, char *device, struct fault *f)
 		html(v, "<p>%s</p>\n",
 		     ui_link("quiet", "", ui_text("/device/%s?act=returned", coded(device)),
 			     _("It came back…")));
-	action_clear(&a);
+	selection_clear(&a);
 	return rc;
 }
 

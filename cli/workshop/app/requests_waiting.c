@@ -174,7 +174,7 @@ static int write_rows(struct visit *v, struct waiting *w, struct fault *f)
 	html(v, "</ul>\n");
 	if (w->all.count > LIST_PAGE)
 		list_pager(v, w->all.count);
-	action_clear(&w->devices);
+	selection_clear(&w->devices);
 	return rc;
 }
 

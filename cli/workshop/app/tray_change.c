@@ -91,7 +91,7 @@ int tray_recorded(struct visit *v, const struct selection *a, bool was_tray)
 	const bool is_open = trays_open(&t, v->web->c->home, true, &ignored) == 0;
 	struct tray *mine = is_open ? tray_of(&t, v->who->station) : NULL;
 	struct tray *pressed = is_open ? find_pressed(&t, visit_arg(v, "id")) : NULL;
-	const struct action *k = action_named(visit_arg(v, "act"));
+	const struct action_type *k = action_named(visit_arg(v, "act"));
 	const bool has_left = action_takes_away(k) || k->id == ACTION_NOT_COMING;
 	const bool is_finished = was_tray && tray_load(mine) == a->count;
 	for (unsigned i = 0; mine && i < a->count; i++) {

@@ -60,7 +60,7 @@ static void add_name(struct proof_work *w, const struct fields *row, unsigned li
 int proof_find_waiting(struct proof_work *w, struct fault *f)
 {
 	struct waiting list;
-	int rc = waiting_open(&list, w->home, false, f);
+	int rc = waiting_open(&list, w->home, f);
 	w->frame.waiting_names = w->waiting_names;
 	for (unsigned i = 0; rc == 0 && i < list.count; i++) {
 		const struct waiting_item *item = &list.item[i];

@@ -140,7 +140,8 @@ const struct verb verb_import = {
 		"\"sheets\": [NAME]; for report files: \"devices\": N, "
 		"\"erasures\": N,\n \"failed\": N (failed wipes), \"own_disks\": N (wipes that --own-disks assigns);\n"
 		" for lists and reports: \"ambiguous_date\": an example or null,\n"
-		" \"date_order\": the order used to read that date, or null\n"
+		" \"date_order\": the order used to read that date, or null,\n"
+		" \"checked\": false if tracd is stopped, so that no history was read\n"
 		"for any list also \"successful_wipes\": N, \"types_corrected\": N,\n"
 		" \"advice\": [{\"text\"}], \"doubts\": [{\"text\"}],\n " LISTS_QUESTIONS_JSON
 		"\nfor a workshop's own list also\n" REGISTER_JSON,

@@ -31,7 +31,7 @@ static int list(struct context *c, bool all, struct fault *f)
 {
 	struct waiting r;
 	struct inbox in = { 0 };
-	int rc = waiting_open(&r, c->home, false, f) < 0 ? -1 : inbox_load(&in, c->home, f);
+	int rc = waiting_open(&r, c->home, f) < 0 ? -1 : inbox_load(&in, c->home, f);
 	const bool has_items = all || waiting_count(&r) > 0;
 	if (rc == 0 && c->json)
 		rc = json_print(c->out,

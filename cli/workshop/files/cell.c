@@ -134,8 +134,12 @@ static bool has_doubt_mark(const char *text)
 	return strchr(text, '?') || (last && last[1] && !last[1 + strspn(last + 1, "*!")]);
 }
 
-const char cell_several[] = FAULT_WORDS("two serials in one cell, \"%.100s\": write one row for each "
-					"device");
+int cell_refuse_several(const char *text, struct fault *f)
+{
+	fault_set(f, FAULT_INPUT, "two serials in one cell, \"%.100s\": write one row for each device", text);
+	fault_add_cause(f, CAUSE_SEVERAL_SERIALS);
+	return fault_set_field(f, "serial");
+}
 
 static int check_identifier(const struct column *c, const char *text, struct fault *f)
 {
@@ -158,7 +162,7 @@ static int check_identifier(const struct column *c, const char *text, struct fau
 	if (c->holds != HOLDS_SERIAL || cell_is_unknown(text))
 		return 0;
 	if (ident_is_several(text))
-		return fault_set(f, FAULT_INPUT, cell_several, text);
+		return cell_refuse_several(text, f);
 	const char *why = ident_serial_refusal(text);
 	if (!why)
 		return 0;

@@ -5,8 +5,8 @@
 #include "cli/workshop/files/list.h"
 
 #define CELL_VALUE_SIZE 64
-/* Refuses a cell that names several devices; its argument is the cell. */
-extern const char cell_several[];
+/* Refuses a cell that names several devices. The argument of the fault is the cell. */
+int cell_refuse_several(const char *text, struct fault *f);
 
 enum holds cell_holds(const char *field);
 /* The text without what only a spreadsheet needs, ="0012" and '0012, and without blanks around it.

@@ -67,7 +67,7 @@ static int take_pair(struct map *m, const char *line, const char *value, bool ar
 	if (arrow && (title_in_register(value, true) || list_is_part_field(value)
 		      || !strcmp(value, MAP_NOTE)))
 		return fields_add(&m->column, line, value, f);
-	const struct action *action = kind_by_name(value) ? NULL : action_typed(value);
+	const struct action_type *action = kind_by_name(value) ? NULL : action_typed(value);
 	if (!arrow && !strcmp(line, "kind") && action && action->id != ACTION_REPLACEMENT)
 		return fields_add(&m->fixed, "kind", action_kind(action)->name, f) < 0 ? -1
 		       : action->field ? fields_add(&m->fixed, action->field, action->word, f) : 0;

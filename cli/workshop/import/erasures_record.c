@@ -144,7 +144,7 @@ static bool certifies_run(const struct import *i, const struct import_file *pdf,
 	return true;
 }
 
-/* Writes why a PDF waits. That reason later identifies the report to which the PDF belongs. */
+/* Writes why a PDF waits. The arguments of that reason identify its wipe. */
 static void describe_waiting_pdf(const struct report *log, struct fault *out)
 {
 	const char *serial = wiped_disk(log, log->wipe)->serial;
@@ -155,6 +155,22 @@ static void describe_waiting_pdf(const struct report *log, struct fault *out)
 		  "this certificate belongs to the wipe of %s (%s). It is attached when you answer "
 		  "the question about that wipe",
 		  *serial ? serial : log->device.serial, date);
+	fault_add_cause(out, CAUSE_AWAITS_LOG);
+}
+
+/* Returns true if the item waits for the log of the same disk and date as `wanted`. */
+static bool awaits_same_log(const struct waiting_item *item, const struct fault *wanted)
+{
+	char own[FOUND_TEXT], other[FOUND_TEXT];
+	struct fault why;
+	if (!(item->about.causes & CAUSE_AWAITS_LOG))
+		return false;
+	waiting_read_reason(item, &why);
+	for (unsigned i = 1; fault_argument(wanted, i, other, sizeof other); i++) {
+		if (!fault_argument(&why, i, own, sizeof own) || strcmp(own, other) != 0)
+			return false;
+	}
+	return true;
 }
 
 int attach_waiting_pdf(struct import *i, const struct report *log, const struct report_wipe *e,
@@ -167,7 +183,7 @@ int attach_waiting_pdf(struct import *i, const struct report *log, const struct 
 		const struct waiting_item *item = &i->review.item[n];
 		const char *name = strrchr(item->file, '/');
 		struct import_file pdf;
-		if (strcmp(item->why, why.text) != 0 || !name || !names_run(name, log, e))
+		if (!awaits_same_log(item, &why) || !name || !names_run(name, log, e))
 			continue;
 		if (waiting_file_open(i, item, &pdf, &gone) == 0) {
 			rc = import_attach(i, &pdf, f) < 0 ? -1 : attachment_field(&pdf, l, f);
@@ -221,7 +237,7 @@ static int check_remark(struct import_file *file, const struct host *h, const st
 		return 0;
 	if (host_is(h, &whose->device))
 		snprintf(file->likely, sizeof file->likely, "%s", fields_device(&whose->device));
-	return fault_set(f, FAULT_INPUT, remark_question, e->remark);
+	return remark_refuse(e, f);
 }
 
 /* Records the final event of a run, and closes its item. -1 with the client open: *f is the
@@ -250,7 +266,7 @@ static int erasure_send(struct import *i, struct import_file *file, const struct
 	if (rc == 0 && !whose.is_told)
 		rc = whose.is_recorded ? import_send(i, file, &l, whose.ids.id[WIPE_FINAL], f)
 				       : replace_provisional(i, file, &l, &whose.ids, f);
-	if (rc < 0 && fault_is_refusal(f, &(uint64_t){ 0 }) && host_is(h, &whose.device))
+	if (rc < 0 && f->about.codes && host_is(h, &whose.device))
 		snprintf(file->likely, sizeof file->likely, "%s", fields_device(&whose.device));
 	/* nobody is asked about a wipe that is recorded */
 	if ((rc < 0 || whose.is_told) && whose.is_recorded && b->client.fd >= 0) {
@@ -287,6 +303,8 @@ int erasure_wait(struct import *i, struct import_file *file, const struct report
 		fault_prefix(&what, "failure");
 	else if (e->result == TRAC__OUTCOME__PARTIAL)
 		fault_prefix(&what, "partial");
+	if (e->result == TRAC__OUTCOME__FAILURE || e->result == TRAC__OUTCOME__PARTIAL)
+		fault_add_cause(&what, CAUSE_FAILED_WIPE);
 	fault_prefix(&what, "wipe of %.60s (%.40s)", disk->serial[0] ? disk->serial : disk->name,
 		     disk->model);
 	if (import_wait(i, file, e->line, &what, f) < 0)
@@ -342,7 +360,7 @@ static int erasure_record(struct import *i, struct import_file *file, const stru
 	if (refused)
 		*f = *refused;
 	/* To accept the item then records the wipe as it would have been. */
-	if (refused && fault_is_refusal(refused, &(uint64_t){ 0 }) && fields_device(&h->identity)
+	if (refused && refused->about.codes && fields_device(&h->identity)
 	    && (i->own_disks || disk_is_own(&file->found, wiped_disk(&file->found, e))))
 		snprintf(file->likely, sizeof file->likely, "%s", fields_device(&h->identity));
 	bool waits = refused || others == READING_CLASH || erasure_send(i, file, h, e, f) < 0;

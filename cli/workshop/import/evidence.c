@@ -47,8 +47,6 @@ static int add_event(struct import *i, struct import_file *file, struct fields *
 {
 	if (i->added)
 		note_added(i, l, id);
-	if (i->dry)
-		return 0;
 	if (add_date(ms, l, f) < 0 || import_attach(i, file, f) < 0
 	    || attachment_field(file, l, f) < 0)
 		return -1;

@@ -73,8 +73,6 @@ int wipe_order_find(const struct import *i, const struct import_file *file,
 /* Rejects the event of a run if a success would then hide a failure that may have come last. */
 int wipe_order_check(const struct import *i, const struct import_file *file,
 		     const struct report_wipe *run, const struct fields *event, struct fault *f);
-/* That rejection. Its fourth argument is the date that confirms the order. */
-extern const char wipe_order_unknown[];
 
 /* --- evidence.c --- */
 

@@ -642,7 +642,7 @@ static int import_report(struct import *i, struct fault *f)
 	/* as many as the list has: one file may tell several wipes */
 	const unsigned waiting = n.waiting ? waiting_count(&i->review) : 0;
 	for (unsigned k = 0; waiting && k < i->files.count; k++) {
-		if (fault_is(&i->files.at[k].fault, wiped_elsewhere))
+		if (i->files.at[k].fault.about.causes & CAUSE_WHOSE_DISK)
 			return fault_set(f, FAULT_INPUT, "a wipe log does not say whose disk it wiped. If "
 					 "each computer wiped its own disks, repeat the command with "
 					 "--own-disks. Otherwise run trac review, and trac review "
@@ -659,33 +659,49 @@ static int import_report(struct import *i, struct fault *f)
 	return 0;
 }
 
-/* --- --dry-run: how files are understood, without tracd --- */
+/* --- --dry-run: how files are understood, and what would wait --- */
 
-/* Lists say how many rows they have; other files are read already. */
-static int look_at(struct import *i, struct import_file *file, unsigned *unsure, struct fault *f)
+/* Without tracd, only the files themselves can be checked. */
+static int check_alone(struct import *i, struct import_file *file, struct fault *f)
 {
 	if (file->state != FILE_UNREAD)
 		return 0;
-	if (file->format == REPORT_CSV || file->format == REPORT_LIST) {
-		const uint64_t rows = i->rows;
-		const int rc = import_list_among(i, file, f);
-		file->recorded = (unsigned)(i->rows - rows);
-		return rc;
-	}
-	if (!file->good && file->format != REPORT_JSON_LINES)
+	if (file->format == REPORT_CSV || file->format == REPORT_LIST)
+		return import_list_among(i, file, f);
+	if (!file->good)
 		file->state = FILE_WAITS;
 	for (unsigned k = 0; !file->fault.text[0] && k < file->found.wipe_count; k++) {
 		const struct report_wipe *e = &file->found.wipe[k];
-		const struct report_disk *disk = wiped_disk(&file->found, e);
-		bool several;
 		if (e->is_remark_open && !remark_has_answer(i, e))
-			fault_set(&file->fault, FAULT_INPUT, remark_question, e->remark);
-		*unsure += shared_check(i, disk, &file->fault) == 0
+			remark_refuse(e, &file->fault);
+		shared_check(i, wiped_disk(&file->found, e), &file->fault);
+	}
+	return 0;
+}
+
+/* Counts the wipes that --own-disks would assign to the machine that their log names. */
+static unsigned count_unsure(const struct import *i, const struct import_file *file)
+{
+	unsigned count = 0;
+	for (unsigned k = 0; file->good && k < file->found.wipe_count; k++) {
+		const struct report_disk *disk = wiped_disk(&file->found, &file->found.wipe[k]);
+		bool several;
+		count += shared_check(i, disk, &(struct fault){ 0 }) == 0
 			&& !disk_is_own(&file->found, disk)
 			&& device_is_named(&file->found.device)
 			&& !machine_with(&i->machines, file->folder, disk, &several, NULL);
 	}
-	return 0;
+	return count;
+}
+
+static int try_files(struct import *i, struct fault *f)
+{
+	if (!i->batch.is_offline)
+		return waiting_open(&i->review, i->c->home, f) < 0 ? -1 : import_record(i, f);
+	int rc = shared_record(i, f);
+	for (unsigned k = 0; rc == 0 && k < i->files.count; k++)
+		rc = check_alone(i, &i->files.at[k], f);
+	return rc;
 }
 
 struct sums {
@@ -722,6 +738,8 @@ static int print_seen(const struct import *i, const struct sums *n, struct fault
 	observer_explain(_("\ndevices in inventories: %s, wipes: %s, rows of lists: %s; nothing was recorded\n"),
 				 number_text(i->machines.count, french, a),
 		    number_text(n->erasures, french, b), number_text(i->rows, french, d));
+	if (i->batch.is_offline)
+		observer_notice(_(MESSAGE_NOT_CHECKED));
 	return 0;
 }
 
@@ -730,9 +748,9 @@ static int import_dry(struct import *i, const struct import_request *a, struct f
 {
 	struct sums n = { 0 };
 	json_t *list = json_array();
-	int rc = import_read(i, a, f) < 0 ? -1 : shared_record(i, f);
+	int rc = import_connect(i, f) < 0 || import_read(i, a, f) < 0 ? -1 : try_files(i, f);
 	for (unsigned k = 0; rc == 0 && k < i->files.count; k++)
-		rc = look_at(i, &i->files.at[k], &n.unsure, f);
+		n.unsure += count_unsure(i, &i->files.at[k]);
 	files_join(&i->files);
 	for (unsigned k = 0; k < i->files.count; k++) {
 		const struct import_file *file = &i->files.at[k];
@@ -743,20 +761,22 @@ static int import_dry(struct import *i, const struct import_request *a, struct f
 		json_array_append_new(
 			list, json_pack("{s:o, s:s, s:b, s:I, s:I, s:I, s:o, s:o}", "file",
 					json_path(file->path), "format", report_name(file->format),
-					"doubt", is_doubtful, "rows", (json_int_t)file->recorded,
+					"doubt", is_doubtful, "rows", (json_int_t)file->rows,
 					"disks", (json_int_t)file->disks, "erasures",
 					(json_int_t)file->wipes, "why", json_text(file->fault.text),
 					"why_parts", json_text(file->fault.parts)));
 	}
 	if (rc == 0 && i->c->wants_result)
 		return import_set_result(i,
-			json_pack("{s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:s?}", "files",
+			json_pack("{s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:s?, s:b, s:O}", "files",
 				  list, "devices", (json_int_t)i->machines.count, "erasures",
 				  (json_int_t)n.erasures, "failed", (json_int_t)n.failed,
 				  "own_disks", (json_int_t)n.unsure, "rows", (json_int_t)i->rows,
 				  "waiting", (json_int_t)n.doubts, "passed_over",
 				  (json_int_t)i->files.photos, "ambiguous_date",
-				  json_text(i->ambiguous), "date_order", i->ambiguous_read),
+				  json_text(i->ambiguous), "date_order", i->ambiguous_read,
+				  "checked", !i->batch.is_offline, "warnings",
+				  i->batch.result.warnings),
 			f);
 	json_decref(list);
 	return rc < 0 ? -1 : print_seen(i, &n, f);
@@ -776,7 +796,7 @@ static void wait_again(struct import *i)
 				 || (file->text && hash_equal(&file->whole, &item->hash))))
 				continue;
 			file->state = FILE_WAITS;
-			fault_take(&file->fault, FAULT_INPUT, item->why, item->why_parts);
+			waiting_read_reason(item, &file->fault);
 		}
 	}
 }
@@ -823,7 +843,7 @@ int import_record(struct import *i, struct fault *f)
 	struct fault later = { 0 };
 	const int rc = record_all(i, f);
 	/* save the decisions made so far, even if the connection to tracd was lost */
-	if (waiting_save(&i->review, &later) < 0 && rc == 0)
+	if (!i->dry && waiting_save(&i->review, &later) < 0 && rc == 0)
 		return fault_take(f, later.code, later.text, later.parts);
 	return rc;
 }
@@ -833,7 +853,6 @@ struct import *import_create(const struct import_caller *c)
 	struct import *i = calloc(1, sizeof *i);
 	i->c = c;
 	i->batch.client.fd = -1;
-	i->review.lock = -1;
 	i->unwiped = json_array();
 	i->left_out = json_array();
 	i->undone = json_object();
@@ -864,7 +883,7 @@ static int import_reports(struct import *i, const struct import_request *a, stru
 	i->batch.options.no_names = i->option.no_names;
 	i->batch.options.reports_names = observer_explains();
 	if (rc == 0)
-		rc = waiting_open(&i->review, i->c->home, true, f);
+		rc = waiting_open(&i->review, i->c->home, f);
 	if (rc == 0)
 		rc = import_read(i, a, f);
 	if (rc < 0)

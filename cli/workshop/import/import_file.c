@@ -93,7 +93,7 @@ int import_attach(struct import *i, struct import_file *file, struct fault *f)
 {
 	struct hash now;
 	struct buffer b;
-	if (file->attached)
+	if (file->attached || i->dry)
 		return 0;
 	buffer_init(&b, IMPORT_BYTES_MAX);
 	int rc = import_file_bytes(file, &b, f);
@@ -133,7 +133,9 @@ int import_connect(struct import *i, struct fault *f)
 	i->batch.listener.owner = i;
 	i->batch.options.reports_warnings = observer_explains();
 	i->batch.options.confirmed = i->confirmed;
-	return rc;
+	i->batch.options.is_dry_run = i->dry;
+	i->batch.is_offline = rc < 0 && i->dry;
+	return i->dry ? 0 : rc;
 }
 
 int import_look(const struct import *i, const char *identifier, struct view *v, struct fault *f)
@@ -160,12 +162,9 @@ void import_expect(struct import *i)
 int import_add(struct import *i, const struct fields *l, const uint8_t id[EVENT_ID_SIZE],
 	       struct fault *f)
 {
-	struct defaults d = { .commune = i->commune, .now_ms = clock_now_ms(),
-			      .date_needed = true };
-	memcpy(d.id, id, EVENT_ID_SIZE);
-	i->batch.annex.is_report = !i->is_typed;
-	const int rc = batch_add(&i->batch, l, &d, 0, f);
-	i->batch.annex.is_report = false;
+	struct action a = { FROM_EVENT, .fields = *l, .is_report = true, .needs_date = true };
+	memcpy(a.id, id, EVENT_ID_SIZE);
+	const int rc = batch_add_action(&i->batch, &a, f);
 	if (rc == 0 && i->group)
 		i->group->new_events += !made_id_is_recorded(&i->batch.client, id);
 	return rc;
@@ -178,7 +177,7 @@ int import_flush(struct import *i, struct fault *f)
 
 uint64_t import_count_new(const struct import *i)
 {
-	return i->batch.result.recorded + (i->group ? i->group->new_events : 0);
+	return i->batch.result.recorded + i->batch.result.would_record + (i->group ? i->group->new_events : 0);
 }
 
 json_t *import_entries(const struct import *i)
@@ -236,7 +235,7 @@ struct waiting_item *import_waits(struct import *i, const struct import_file *fi
 int import_wait(struct import *i, struct import_file *file, unsigned line, const struct fault *what,
 		struct fault *f)
 {
-	if (i->dry) {
+	if (i->batch.is_offline) {
 		file->state = FILE_WAITS;
 		return 0;
 	}
@@ -256,6 +255,7 @@ int import_wait(struct import *i, struct import_file *file, unsigned line, const
 		.format = (char *)report_name(file->format),
 		.what = (char *)what->text, .what_parts = (char *)what->parts,
 		.why = file->fault.text, .why_parts = file->fault.parts,
+		.about = file->fault.about,
 		.likely = *file->likely ? file->likely : NULL, .at_ms = clock_now_ms(),
 	};
 	/* tracd does not store what nobody can read, nor lists, which may name people */
@@ -263,6 +263,7 @@ int import_wait(struct import *i, struct import_file *file, unsigned line, const
 		&& file->format != REPORT_LIST && file->format != REPORT_OTHER_TEXT;
 	if (is_kept && import_attach(i, file, f) < 0 && i->batch.client.fd < 0)
 		return -1;
+	like.about.causes |= what->about.causes;
 	struct waiting_item *item = waiting_add(&i->review, &like);
 	if (!item)
 		return -1;

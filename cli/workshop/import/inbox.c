@@ -12,11 +12,11 @@
 /* --- reports as the files of an import --- */
 
 /* A report without a date of its own has that of its arrival. import_destroy() frees it. */
-static struct import *open_import(const struct import_caller *c, bool write, struct fault *f)
+static struct import *open_import(const struct import_caller *c, struct fault *f)
 {
 	struct import *i = import_create(c);
 	i->option.date = "mtime";
-	if (import_connect(i, f) == 0 && waiting_open(&i->review, c->home, write, f) == 0)
+	if (import_connect(i, f) == 0 && waiting_open(&i->review, c->home, f) == 0)
 		return i;
 	import_destroy(i);
 	return NULL;
@@ -60,7 +60,7 @@ static int record_failures(const struct import_caller *c, struct private_db *db,
 {
 	if (r->state != INBOX_URGENT)
 		return 0;
-	struct import *i = open_import(c, false, f);
+	struct import *i = open_import(c, f);
 	if (!i)
 		return -1;
 	int rc = load_report(i, db, r, 1, f);
@@ -279,7 +279,7 @@ static int import_reports(const struct import_caller *c, struct private_db *db,
 			  const struct inbox_reports *all, bool own_disks, struct inbox_result *out,
 			  struct fault *f)
 {
-	struct import *i = open_import(c, true, f);
+	struct import *i = open_import(c, f);
 	if (!i)
 		return -1;
 	i->own_disks = own_disks;

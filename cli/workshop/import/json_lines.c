@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "cli/core/logs/logs.h"
-#include "cli/core/output/clock.h"
 #include "cli/core/output/json.h"
 #include "cli/core/output/lines.h"
 #include "cli/core/output/text.h"
@@ -23,6 +22,7 @@ struct reading {
 	json_t *linked;            /* exported_events(); NULL until the first exported event */
 	struct held members;
 	struct amounts amounts;
+	struct hashtable devices;  /* for action_count_row() */
 };
 
 static void tell_line(struct reading *r, unsigned line, const struct fault *f)
@@ -38,11 +38,11 @@ static void tell_line(struct reading *r, unsigned line, const struct fault *f)
 			safe_sentence(lang_fault(&placed, words)));
 }
 
-static bool line_refused(void *ctx, unsigned line, const struct fault *why)
+static bool line_refused(void *ctx, const struct fault *why)
 {
 	struct reading *r = ctx;
 	r->good--;
-	tell_line(r, line, why);
+	tell_line(r, why->about.line, why);
 	return true;
 }
 
@@ -63,20 +63,22 @@ static int check_amounts(struct reading *r, const struct fields *l, unsigned lin
 static int take_event(struct reading *r, const char *text, size_t size, unsigned line,
 		      struct fault *f)
 {
-	struct defaults d = { .commune = r->i->commune, .now_ms = clock_now_ms(),
-			      .date_needed = true, .is_copy = r->linked != NULL };
+	struct action a = { FROM_EVENT, .line = line, .is_copy = r->linked != NULL, .needs_date = true };
 	struct batch *b = &r->i->batch;
 	const unsigned waiting = b->count;
-	struct fields l = { 0 };
-	struct made_id id = { 0 };
 	struct fault bad = { 0 };
-	int rc = fields_from_json(&l, text, size, &bad);
+	int rc = fields_from_json(&a.fields, text, size, &bad);
+	/* An export is a true log, however many events a device has. */
+	if (rc == 0 && !a.is_copy && action_count_row(&r->devices, &a.fields, f) < 0) {
+		batch_truncate(b, 0);
+		action_clear(&a);
+		return -1;
+	}
 	if (rc == 0)
-		rc = check_amounts(r, &l, line, &bad) < 0
-			|| made_id_add_fields(b->id_name, &l, &id, &bad) < 0
-			|| given_id_resolve(b, &l, &d, &bad) < 0 ? -1
-			: batch_add_made(b, &l, &d, &id, line, &bad);
-	fields_clear(&l);
+		rc = check_amounts(r, &a.fields, line, &bad) < 0
+			|| made_id_add_fields(b->id_name, &a.fields, &a.made, &bad) < 0 ? -1
+			: batch_add_action(b, &a, &bad);
+	action_clear(&a);
 	r->good += rc == 0;
 	if (rc == 0)
 		return 0;
@@ -166,6 +168,7 @@ int json_lines_record(struct import *i, struct import_file *file, struct fault *
 	int rc = read_lines(&r, f);
 	held_close(&r.members);
 	json_decref(r.linked);
+	hashtable_clear(&r.devices);
 	/* record the valid lines before an invalid one */
 	if (batch_send(b, &later) < 0 && rc == 0) {
 		*f = later;

@@ -29,12 +29,12 @@ static int whole_list_done(struct import *i, const char *file, struct fault *f)
 	struct waiting seen, *r = &i->review;
 	if (!realpath(file, path))
 		return 0;
-	int rc = waiting_open(&seen, i->c->home, false, f);
+	int rc = waiting_open(&seen, i->c->home, f);
 	const bool waits = rc == 0 && whole_list(&seen, path);
 	waiting_close(&seen);
 	if (!waits)
 		return rc;
-	if (r->lock < 0 && waiting_open(r, i->c->home, true, f) < 0)
+	if (!r->home && waiting_open(r, i->c->home, f) < 0)
 		return -1;
 	struct waiting_item *item = whole_list(r, path);
 	if (item)
@@ -52,7 +52,7 @@ struct list_job {
 static int connect_tracd(void *context, struct fault *f)
 {
 	struct import *i = ((struct list_job *)context)->import;
-	if (i->batch.client.fd >= 0)
+	if (i->batch.client.fd >= 0 || i->batch.is_offline)
 		return 0;
 	batch_close(&i->batch);
 	return import_connect(i, f);
@@ -163,9 +163,10 @@ int import_list_among(struct import *import, struct import_file *file, struct fa
 	file->recorded += (unsigned)(b->result.recorded - recorded);
 	file->known += (unsigned)(b->result.known_before + b->result.repeated - known);
 	import->rows += s.rows;
+	file->rows = (unsigned)s.rows;
 	if (rc == 0) {
 		/* all of its rows are recorded or noted */
-		file->state = s.waiting ? FILE_WAITS : file->recorded ? FILE_RECORDED
+		file->state = s.waiting || (import->dry && s.rejected) ? FILE_WAITS : file->recorded ? FILE_RECORDED
 			: file->known || !s.rejected ? FILE_KNOWN : FILE_SETTLED;
 		file->fault = *s.first;
 		if (s.rejected > 1)

@@ -17,6 +17,7 @@
 
 #include <jansson.h>
 
+#include "cli/core/actions/actions.h"
 #include "cli/core/output/observer.h"
 #include "cli/core/recording/recording.h"
 #include "cli/core/review/review.h"
@@ -57,7 +58,6 @@ struct import {
 	bool own_disks;             /* disks of an erasure log belong to its machine */
 	bool is_own_answer;         /* a person has just placed a wiped disk in that machine */
 	bool repeats_undone;        /* undone events are recorded again, as with --again */
-	bool is_typed;              /* the event is a row of a list, and no report of a tool */
 	uint64_t confirmed;         /* --confirm */
 	char commune[COMMUNE_SIZE + 1];
 	uint64_t rows;              /* number of rows from CSV and JSON lines */
@@ -131,8 +131,6 @@ int disk_whose(struct import *i, struct import_file *file, const struct host *h,
 /* Whether a log tells that the disk is a part of the machine which wiped it: those of a laptop are
  * built in, unless they came by USB or are too many. A desktop wipes the disks of others. */
 bool disk_is_own(const struct report *log, const struct report_disk *disk);
-/* The refusal of a wipe by a machine that may not have the disk. */
-extern const char wiped_elsewhere[];
 /* Records which serials two disks have, as the files prove it. */
 int shared_record(struct import *i, struct fault *f);
 /* Refuses a disk whose serial is one of these. */

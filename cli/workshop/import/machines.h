@@ -47,6 +47,7 @@ struct import_file {
 	enum file_state state;
 	unsigned recorded, known;   /* number of its events: new, and recorded before */
 	unsigned waiting;           /* number of its wipes that wait */
+	unsigned rows;              /* of a list */
 	unsigned disks, wipes, failed;   /* that it tells of; failed: of these wipes */
 	struct fault fault;         /* why it was not read, was refused or needs a review */
 	char likely[FOUND_TEXT];    /* serial of the device that probably has its disk, or "" */

@@ -43,10 +43,12 @@ static int check_alike(struct client *c, const struct found_device *d, struct fa
 		is_typed &= l->ident[i].kind != TRAC__IDENTIFIER_KIND__UUID
 			    && l->ident[i].kind != TRAC__IDENTIFIER_KIND__BOARD_SERIAL;
 	query_clear(&k);
-	return !is_typed ? 0
-			 : fault_set(f, FAULT_INPUT, MESSAGE_SIMILAR_SERIAL, d->serial, alike,
-				     shell_command("%s", alike).text,
-				     shell_command("%s", d->serial).text);
+	if (!is_typed)
+		return 0;
+	fault_set(f, FAULT_INPUT, MESSAGE_SIMILAR_SERIAL, d->serial, alike,
+		  shell_command("%s", alike).text, shell_command("%s", d->serial).text);
+	f->about.codes = WARNING_BIT(WARNING_SIMILAR_NUMBER);
+	return -1;
 }
 
 /* Refuses a machine that may be one that is known under another identifier, or that gives the
@@ -306,7 +308,7 @@ static bool is_about_machine(const struct waiting_item *item, const char *host)
 {
 	struct fault why;
 	char named[200];
-	fault_take(&why, FAULT_INPUT, item->why, item->why_parts);
+	waiting_read_reason(item, &why);
 	return fault_argument(&why, 1, named, sizeof named) && !strcmp(named, host);
 }
 
@@ -378,7 +380,7 @@ int plugged_wait(struct import *i, struct fault *f)
 		if (!item || item->state != ITEM_WAITS)
 			continue;
 		file->state = FILE_WAITS;
-		fault_take(&file->fault, FAULT_INPUT, item->why, item->why_parts);
+		waiting_read_reason(item, &file->fault);
 		fault_prefix(&file->fault, "%s", disk->serial);
 	}
 	return 0;

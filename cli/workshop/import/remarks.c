@@ -9,27 +9,32 @@
 
 /* --- the question --- */
 
-const char remark_question[] = FAULT_WORDS(
-	"the report states a success, with the remark \"%s\". Decide whether the disk counts as erased");
+int remark_refuse(const struct report_wipe *e, struct fault *f)
+{
+	fault_set(f, FAULT_INPUT,
+		  "the report states a success, with the remark \"%s\". Decide whether the disk "
+		  "counts as erased",
+		  e->remark);
+	return fault_add_cause(f, CAUSE_ONLY_REMARK);
+}
 
 void remark_describe(const struct report_wipe *e, const struct fault *why, struct fault *out)
 {
-	if (fault_is(why, remark_question))
+	if (why->about.causes & CAUSE_ONLY_REMARK)
 		fault_set(out, FAULT_INPUT, "success with a remark");
 	else
 		fault_set(out, FAULT_INPUT, "success with a remark, \"%s\"", e->remark);
+	fault_add_cause(out, CAUSE_OPEN_REMARK);
 }
 
 bool remark_is_asked(const struct waiting_item *item)
 {
-	return !item->row && strstr(item->what, "): success with a remark");
+	return item->about.causes & CAUSE_OPEN_REMARK;
 }
 
 bool remark_is_only_question(const struct waiting_item *item)
 {
-	struct fault why;
-	fault_take(&why, FAULT_INPUT, item->why, item->why_parts);
-	return fault_is(&why, remark_question);
+	return item->about.causes & CAUSE_ONLY_REMARK;
 }
 
 /* --- the answer --- */

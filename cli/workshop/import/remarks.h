@@ -10,8 +10,8 @@
 
 #include "cli/workshop/import/machine_import.h"
 
-/* The reason of an item that waits only for this answer. Its argument is the remark. */
-extern const char remark_question[];
+/* Sets the reason of an item that waits only for this answer. Returns -1. */
+int remark_refuse(const struct report_wipe *e, struct fault *f);
 
 /* Describes a wipe whose remark is open, for its item. `why` is the reason for which it waits. */
 void remark_describe(const struct report_wipe *e, const struct fault *why, struct fault *out);

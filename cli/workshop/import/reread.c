@@ -290,9 +290,9 @@ int reread_run(struct import *i, struct fault *f)
 {
 	struct reread r = { .i = i, .f = f };
 	i->added = json_object();
-	int rc = import_connect(i, f);
+	int rc = import_connect(i, f) < 0 || i->batch.is_offline ? -1 : 0;
 	if (rc == 0
-	    && (waiting_open(&i->review, i->c->home, !i->dry, f) < 0 || reread_attachments(&r) < 0
+	    && (waiting_open(&i->review, i->c->home, f) < 0 || reread_attachments(&r) < 0
 		|| reread_waiting(&r) < 0 || print_result(&r) < 0))
 		rc = -1;
 	if (rc == 0 && r.refusal.text[0])

@@ -176,6 +176,8 @@ static int leave_out(const struct import_caller *c, struct waiting *r, struct wa
 	const bool has_copy = !review_is_list(i) && !i->row;
 	struct client client;
 	struct fault ignored;
+	if (waiting_check_unchanged(r, i, f) < 0)
+		return -1;
 	waiting_dismiss(i, reason);
 	if (waiting_save(r, f) < 0)
 		return -1;
@@ -197,14 +199,13 @@ static int dismiss(const struct review_request *q, const char *number, struct fa
 	const char *reason = asks ? NULL : reason_typed(typed, f);
 	if (!asks && !reason)
 		return -1;
-	int rc = waiting_open(&r, c->home, true, f);
+	int rc = waiting_open(&r, c->home, f);
 	struct waiting_item *i = rc == 0 ? review_find_number(&r, number, f) : NULL;
 	if (i && i->state != ITEM_WAITS) {
 		review_decided(i, f);
 		i = NULL;
 	}
-	const bool is_failure = i && i->line && !i->row
-		&& (strstr(i->what, "): failure") || strstr(i->what, "): partial"));
+	const bool is_failure = i && i->about.causes & CAUSE_FAILED_WIPE;
 	if (i && asks)
 		reason = review_ask_reason(&r, i, f);
 	rc = i && reason ? leave_out(c, &r, i, reason, f) : -1;
@@ -283,7 +284,7 @@ static int decide_one(struct several *s, unsigned number, struct fault *f)
 	/* an inventory that was accepted just now settles the wipes that waited for it */
 	if (s->done && waited) {
 		struct waiting now;
-		rc = waiting_open(&now, s->request->caller.home, false, f);
+		rc = waiting_open(&now, s->request->caller.home, f);
 		const struct waiting_item *is = rc == 0 ? waiting_number(&now, number) : NULL;
 		if (rc == 0)
 			rc = !is || is->state != ITEM_WAITS;
@@ -330,7 +331,7 @@ int review_decide(const struct review_request *q, struct fault *f)
 	fields_clear(&said);
 	if (rc < 0)
 		return -1;
-	rc = waiting_open(&s.before, q->caller.home, false, f);
+	rc = waiting_open(&s.before, q->caller.home, f);
 	if (rc == 0)
 		rc = decide_word(&s, q->items, f);
 	waiting_close(&s.before);

@@ -63,8 +63,6 @@ struct acceptance {
 	bool is_named;                     /* its questions stand below its name */
 	bool is_left;                      /* the person does not know enough yet: it waits on */
 	bool is_other;                     /* its serial is that of another device: serial=none */
-	bool was_refused;                  /* by a rule, which the acceptance overrides */
-	bool is_action;                    /* its row is completed from the history */
 	bool answers_remark;               /* the person judges the remark of the wipe */
 	unsigned alike;                    /* other items that this answer has settled */
 	char event[REFERENCE_MAX];         /* by accept_send(): what the item became */

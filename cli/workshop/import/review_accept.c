@@ -31,7 +31,7 @@ const struct kind *review_kind(const struct waiting_item *item)
 	const char *name = item->line || is_certificate ? "data_erased" : "identified";
 	if (item->row && fields_from_json(&row, item->row, strlen(item->row), &ignored) == 0)
 		name = fields_value(&row, "kind");
-	const struct action *action;
+	const struct action_type *action;
 	const struct kind *k = name ? statement_find_kind(name, &action, &ignored) : NULL;
 	fields_clear(&row);
 	return k;
@@ -91,6 +91,30 @@ static const struct acknowledgement *find_main(const struct batch *b, uint64_t f
 	return batch_acknowledgement(b, first);
 }
 
+/* A row that was invalid is recorded as it is corrected, unless it has the words of an action. */
+static int send_action(struct acceptance *a, const struct fields *row,
+		       const uint8_t id[EVENT_ID_SIZE], struct fault *f)
+{
+	const char *word = fields_value(row, "kind");
+	const bool was_valid = a->item->about.codes || !a->item->line;
+	struct action action = { FROM_EVENT, .is_report = strcmp(a->item->format, "list") != 0,
+				 .needs_date = true, .has_assumed_date = true };
+	struct fields own = { 0 };
+	int rc = fields_copy(&own, row, f);
+	if (!was_valid)
+		fields_mark_empty(&own, "result");
+	if (rc == 0 && word && (was_valid || !kind_by_name(word) || fields_value(row, STATED_DEVICE)))
+		rc = action_read_fields(&action, &own, f);
+	else if (rc == 0)
+		rc = fields_copy(&action.fields, row, f);
+	memcpy(action.id, id, sizeof action.id);
+	if (rc == 0)
+		rc = batch_add_action(&a->i->batch, &action, f);
+	action_clear(&action);
+	fields_clear(&own);
+	return rc < 0 ? -1 : batch_send(&a->i->batch, f);
+}
+
 /* Sends the event of the item, or its action. When an event with that id was recorded and taken
  * back, id becomes another one; while it is valid, an item that was decided before is refused. */
 static int accept_send(struct acceptance *a, const struct fields *l, uint8_t id[EVENT_ID_SIZE],
@@ -100,8 +124,8 @@ static int accept_send(struct acceptance *a, const struct fields *l, uint8_t id[
 	struct hash h;
 	for (;;) {
 		const uint64_t first = b->result.acknowledged;
-		const int sent = !a->is_action ? import_send(a->i, &a->file, l, id, f)
-			: action_add_fields(b, l, id, f) < 0 ? -1 : batch_send(b, f);
+		const int sent = a->item->row ? send_action(a, l, id, f)
+			: import_send(a->i, &a->file, l, id, f);
 		if (sent < 0)
 			return -1;
 		const struct acknowledgement *told = find_main(b, first, id);
@@ -161,11 +185,12 @@ static int wait(struct waiting *r, const struct waiting_item *item, const char *
 					     "serial number. Accept this item if it is a second "
 					     "device, or dismiss it");
 	else
-		fault_set(&why, FAULT_INPUT, cell_several, serial);
+		cell_refuse_several(serial, &why);
 	like.what = what;
 	like.what_parts = NULL;
 	like.why = why.text;
 	like.why_parts = why.parts;
+	like.about = why.about;
 	like.at_ms = clock_now_ms();
 	json_t *row = json_loads(item->row, 0, NULL);
 	if (row && is_one)
@@ -188,8 +213,8 @@ static int review_others(struct acceptance *a)
 	struct fault why;
 	int rc = 0;
 	a->last = r->last;
-	fault_take(&why, FAULT_INPUT, a->item->why, a->item->why_parts);
-	if (!a->item->row || !fault_is(&why, cell_several)
+	waiting_read_reason(a->item, &why);
+	if (!a->item->row || !(why.about.causes & CAUSE_SEVERAL_SERIALS)
 	    || !fault_argument(&why, 1, cell, sizeof cell))
 		return 0;
 	const bool is_cut = strlen(cell) == CELL_TOLD;
@@ -235,7 +260,7 @@ static int refuse_open_remark(struct acceptance *a, struct fault *f)
 {
 	if (a->item->state != ITEM_WAITS)
 		return review_decided(a->item, f);
-	fault_take(f, FAULT_INPUT, a->item->why, a->item->why_parts);
+	waiting_read_reason(a->item, f);
 	snprintf(a->file.likely, sizeof a->file.likely, "%s",
 		 a->item->likely ? a->item->likely : "");
 	if (erasure_wait(a->i, &a->file, a->wipe, f) < 0 || waiting_save(&a->i->review, f) < 0)
@@ -474,21 +499,6 @@ static int record_file(struct acceptance *a, struct fault *f)
 	return rc;
 }
 
-static int send_row(struct acceptance *a, struct fields *l, uint8_t id[EVENT_ID_SIZE],
-		    struct fault *f)
-{
-	const char *word = fields_value(l, "kind");
-	const bool was_valid = a->was_refused || !a->item->line;
-	a->is_action = word && (!kind_by_name(word) || fields_value(l, STATED_DEVICE)
-				|| (was_valid && !recording_is_complete(a->i->commune, l)));
-	if (a->is_action && !was_valid)
-		fields_mark_empty(l, "result");
-	a->i->is_typed = !strcmp(a->item->format, "list");
-	const int rc = accept_send(a, l, id, f);
-	a->i->is_typed = a->is_action = false;
-	return rc;
-}
-
 /* Records the row of a list as it was read, with what is said of it. */
 static int record_row(struct acceptance *a, struct fault *f)
 {
@@ -506,11 +516,8 @@ static int record_row(struct acceptance *a, struct fault *f)
 	if (rc == 0)
 		rc = add_unsaid(&l, &from, &a->said, f) < 0 || fields_join(&l, &a->said, f) < 0
 				     || made_id_add_fields(a->i->batch.id_name, &l, &made, f) < 0
-				     || given_id_resolve(&a->i->batch, &l, &(struct defaults){ 0 },
-							 f)
-						< 0
 				     || made_id_ask(&a->i->batch.client, &made, id, f) < 0
-				     || send_row(a, &l, id, f) < 0
+				     || accept_send(a, &l, id, f) < 0
 			     ? -1
 			     : 0;
 	fields_clear(&from);
@@ -522,12 +529,11 @@ static int record_row(struct acceptance *a, struct fault *f)
  * it. */
 static int take_host(struct acceptance *a, struct fault *f)
 {
-	struct fault why;
-	fault_take(&why, FAULT_INPUT, a->item->why, a->item->why_parts);
+	const struct refusal *why = &a->item->about;
 	if (!a->wipe || fields_device(&a->said))
 		return 0;
-	if ((fault_is(&why, wipe_order_unknown) && disk_is_own(&a->file.found, a->disk))
-	    || ((fault_is(&why, remark_question) || a->was_refused) && a->item->likely))
+	if ((why->causes & CAUSE_WIPE_ORDER && disk_is_own(&a->file.found, a->disk))
+	    || ((why->causes & CAUSE_ONLY_REMARK || why->codes) && a->item->likely))
 		return device_fields(&a->file.found.device, &a->said, f);
 	return 0;
 }
@@ -584,7 +590,6 @@ static int answer_alike(struct acceptance *a, bool was_undone, struct fault *f)
 /* Records the item. If its own date is rejected, tries again with date, which may be NULL. */
 static int record_item(struct acceptance *a, const char *date, struct fault *f)
 {
-	char field[FIELD_NAME_SIZE];
 	const int rc = a->item->row ? record_row(a, f) : record_file(a, f);
 	if (!date || fields_value(&a->said, "date"))
 		return rc;
@@ -592,7 +597,7 @@ static int record_item(struct acceptance *a, const char *date, struct fault *f)
 		observer_notice(_("Item %u keeps its own date, so --date has no effect "
 					    "on it. To replace a valid date, use date=DATE.\n"),
 			    a->item->number);
-	if (rc == 0 || !fault_field(f, field, sizeof field) || strcmp(field, "date"))
+	if (rc == 0 || strcmp(f->about.field, "date"))
 		return rc;
 	return say_date(a, date, f) < 0 ? -1 : record_item(a, NULL, f);
 }
@@ -603,9 +608,7 @@ static int record_item(struct acceptance *a, const char *date, struct fault *f)
 static int take_confirmation(struct acceptance *a, struct fault *f)
 {
 	uint64_t *confirmed = &a->i->batch.options.confirmed;
-	struct fault why;
-	fault_take(&why, FAULT_INPUT, a->item->why, a->item->why_parts);
-	a->was_refused = fault_is_refusal(&why, confirmed);
+	*confirmed = a->item->about.codes;
 	const int rc = warnings_read_codes(fields_value(&a->said, FIELD_CONFIRM), confirmed, f);
 	fields_drop(&a->said, FIELD_CONFIRM);
 	return rc;
@@ -614,10 +617,10 @@ static int take_confirmation(struct acceptance *a, struct fault *f)
 /* Returns true if a person at a terminal confirms a further contradiction. */
 static bool ask_confirmation(struct acceptance *a, struct fault *f)
 {
-	uint64_t confirmable;
-	if (!fault_is_refusal(f, &confirmable) || !confirmable)
+	const uint64_t confirmable = f->about.codes;
+	if (!refusal_is_confirmable(&f->about))
 		return false;
-	if (fault_is(f, MESSAGE_SIMILAR_SERIAL))
+	if (confirmable & WARNING_BIT(WARNING_SIMILAR_NUMBER))
 		fault_prefix(f, "not recorded without confirm=%s",
 			     warning_code(WARNING_SIMILAR_NUMBER));
 	if (!review_ask_anyway(f))
@@ -662,7 +665,7 @@ static int accept_one(struct acceptance *a, struct waiting_item *item,
 	if (rc < 0)
 		return -1;
 	do
-		rc = record_item(a, date, f);
+		rc = waiting_check_unchanged(&a->i->review, item, f) < 0 ? -1 : record_item(a, date, f);
 	while (rc < 0 && (ask_confirmation(a, f) || review_ask_again(a, review_kind(item), f)));
 	if (rc < 0)
 		return -1;
@@ -743,9 +746,8 @@ int review_accept(const struct review_request *args, const char *number,
 	struct acceptance a = { .i = i, .before = before };
 	const struct import_caller *c = i->c = &args->caller;
 	i->batch.client.fd = -1;
-	i->review.lock = -1;
 	home_commune(c->home, i->commune);
-	int rc = waiting_open(&i->review, c->home, true, f);
+	int rc = waiting_open(&i->review, c->home, f);
 	struct waiting_item *item = rc == 0 ? review_find_number(&i->review, number, f) : NULL;
 	char path[PATH_MAX];                   /* the item may move */
 	snprintf(path, sizeof path, "%s", item ? item->file : "");

@@ -35,33 +35,22 @@ const char *review_form(const struct waiting_item *i)
 /* The field that a person can give after such a refusal; false: none. */
 static bool review_refused(const struct fault *why, const struct kind *k, char out[FIELD_NAME_SIZE])
 {
-	char name[FIELD_NAME_SIZE];
-	struct fault ignored;
 	/* a true date is no mistake, and another one would be false */
-	if (fault_is(why, event_too_old))
-		return false;
-	if (fault_is(why, event_needs_device) || fault_is(why, cell_several))
-		snprintf(name, sizeof name, "serial");
-	else if (!fault_field(why, name, sizeof name))
-		return false;
-	return field_typed(k, name, out, &ignored) == 0;
+	return *why->about.field && !(why->about.causes & CAUSE_TOO_OLD)
+	       && field_typed(k, why->about.field, out, &(struct fault){ 0 }) == 0;
 }
 
 bool review_may_be_other(const struct waiting_item *i)
 {
-	struct fault why;
-	fault_take(&why, FAULT_INPUT, i->why, i->why_parts);
-	return i->row && lists_is_known_twice(&why);
+	return i->row && i->about.causes & CAUSE_OTHER_TAG;
 }
 
 const char *review_likely(const struct waiting_item *i)
 {
-	struct fault why;
-	fault_take(&why, FAULT_INPUT, i->why, i->why_parts);
-	if (remark_is_asked(i) || fault_is_refusal(&why, &(uint64_t){ 0 }))
+	if (remark_is_asked(i) || i->about.codes)
 		return "";
 	return i->state != ITEM_WAITS || !i->line || i->row ? "" : i->likely ? "own"
-		: fault_is(&why, wiped_elsewhere) ? "none" : "";
+		: i->about.causes & CAUSE_WHOSE_DISK ? "none" : "";
 }
 
 /* s: its question; NULL: the name of the field says it. */
@@ -94,7 +83,7 @@ static void offer_time(json_t *all, const struct fault *why)
 {
 	char time[30];
 	json_t *one;
-	if (!fault_is(why, wipe_order_unknown) || !fault_argument(why, 4, time, sizeof time))
+	if (!(why->about.causes & CAUSE_WIPE_ORDER) || !fault_argument(why, 4, time, sizeof time))
 		return;
 	for (size_t k = 0; (one = json_array_get(all, k)); k++) {
 		if (!strcmp(text_in(one, "field"), "date"))
@@ -138,7 +127,7 @@ json_t *review_questions(const struct waiting_item *i, const json_t *row)
 		offer_remark_choices(all);
 	if (remark_is_only_question(i))
 		return all;
-	fault_take(&why, FAULT_INPUT, i->why, i->why_parts);
+	waiting_read_reason(i, &why);
 	if ((row || i->line) && review_refused(&why, review_kind(i), refused)
 	    && !form_step_about(form, refused, &(struct fields){ 0 }, &s))
 		form_add(all, refused, NULL, row);

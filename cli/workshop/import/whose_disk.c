@@ -225,7 +225,7 @@ int shared_record(struct import *i, struct fault *f)
 				continue;
 			ARRAY_MORE(i->shared, i->shared_count, i->shared_room);
 			i->shared[i->shared_count++] = (struct shared){ *twin, *one };
-			if (!i->dry && shared_tell(i, file, twin->serial, f) < 0)
+			if (!i->batch.is_offline && shared_tell(i, file, twin->serial, f) < 0)
 				return -1;
 		}
 	}
@@ -266,10 +266,6 @@ bool disk_is_own(const struct report *log, const struct report_disk *disk)
 	       && (!log->is_selective || disk->interface || disk->type || *disk->kind)
 	       && device_is_named(&log->device);
 }
-
-const char wiped_elsewhere[] = FAULT_WORDS("the computer %s wiped the disk %s, but the disk may "
-					   "belong to another device. Specify which device it "
-					   "belongs to");
 
 /* The machines of this import have the first word, then tracd, then the log itself. */
 static int whose_find(struct import *i, struct import_file *file, const struct report_disk *disk,
@@ -321,7 +317,9 @@ static int whose_find(struct import *i, struct import_file *file, const struct r
 				 "its device, or specify the device", name);
 	if (storage_is_part(disk) && has_room(&file->found))
 		memcpy(file->likely, own->serial, sizeof file->likely);
-	return fault_set(f, FAULT_INPUT, wiped_elsewhere, host, name);
+	fault_set(f, FAULT_INPUT, "the computer %s wiped the disk %s, but the disk may belong to "
+				  "another device. Specify which device it belongs to", host, name);
+	return fault_add_cause(f, CAUSE_WHOSE_DISK);
 }
 
 /* Compares the device that was found with the machine that the report names. */

@@ -13,7 +13,7 @@
 #include "cli/workshop/import/evidence.h"
 #include "proto/history/history.h"
 
-const char wipe_order_unknown[] = FAULT_WORDS(
+static const char wipe_order_unknown[] = FAULT_WORDS(
 	"the disk has a failed wipe (%s) and a successful one (%s). A bench's clock may be in UTC, so "
 	"the failure may have come last. If you know that the success came last, accept this item with "
 	"%1s=%s. Otherwise dismiss the item, and wipe the disk again");
@@ -183,5 +183,6 @@ int wipe_order_check(const struct import *i, const struct import_file *file,
 	time_text(order.failure_ms, clock_zone(order.failure_ms), i->c->french, failed);
 	time_text(order.success_ms, clock_zone(order.success_ms), i->c->french, succeeded);
 	found_date(&run->ended, date);
-	return fault_set(f, FAULT_INPUT, wipe_order_unknown, failed, succeeded, "date", date);
+	fault_set(f, FAULT_INPUT, wipe_order_unknown, failed, succeeded, "date", date);
+	return fault_add_cause(f, CAUSE_WIPE_ORDER);
 }

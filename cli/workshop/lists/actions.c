@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "cli/core/actions/actions.h"
-#include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/lists/internal.h"
@@ -79,7 +78,9 @@ int actions_find_columns(struct list *l, struct fault *f)
 
 /* --- the rows --- */
 
-void actions_mark_result(const struct list *l, struct fields *row)
+/* Marks that the list has a column for the result, so that an action implies none. A column that is
+ * not read counts too, unless it reports a success in this row. */
+static void mark_result(const struct list *l, struct fields *row)
 {
 	for (unsigned i = 0; i < l->columns; i++) {
 		const struct column *c = &l->column[i];
@@ -127,52 +128,16 @@ static int refuse_recorded(const struct batch *b, const struct fields *row,
 	return -1;
 }
 
-struct action_row_state {
-	const struct made_id *made;
-	struct defaults defaults;
-};
-
-static int add_event(void *context, const struct fields *event, const uint8_t id[EVENT_ID_SIZE],
+int actions_read_row(struct list_plan *plan, struct fields *row, struct action *out,
 		     struct fault *f)
 {
-	struct list_plan *plan = context;
-	const struct action_row_state *row = plan->action_row;
-	struct defaults d = row->defaults;
-	struct fields own = { 0 };
-	const bool is_main = !memcmp(id, d.id, sizeof d.id);
-	if (plan->request->is_dry_run)
-		return recording_validate(plan->batch, event, f);
-	int rc = fields_copy(&own, event, f);
-	memcpy(d.id, id, sizeof d.id);
-	d.now_ms = clock_now_ms();
-	if (rc == 0 && row_states_wipe(&own))
-		rc = event_take_noon(&own, f);
-	if (rc == 0 && is_main)
-		rc = known_add_row(plan, &own, &d, row->made, f);
-	else if (rc == 0)
-		rc = batch_add(plan->batch, &own, &d, plan->list.line, f);
-	fields_clear(&own);
-	return rc;
-}
-
-int actions_add_row(struct list_plan *plan, const struct fields *fields, const struct defaults *d,
-		    const struct made_id *made, struct fault *f)
-{
 	struct batch *b = plan->batch;
-	struct action_row_state row = { made, *d };
-	row.defaults.needs_details = false;
-	if (check_ignored_cells(&plan->list, fields, f) < 0
-	    || made_id_ask(&plan->batch->client, made, row.defaults.id, f) < 0)
+	uint8_t id[EVENT_ID_SIZE];
+	mark_result(&plan->list, row);
+	if (action_read_fields(out, row, f) == 0)
+		return action_is_literal(out) ? 0 : check_ignored_cells(&plan->list, row, f);
+	if (!(f->about.causes & CAUSE_EMPTY_RESULT) || b->is_offline
+	    || made_id_ask(&b->client, &out->made, id, f) < 0)
 		return -1;
-	plan->action_row = &row;
-	b->listener.add = add_event;
-	b->listener.ctx = plan;
-	const int rc = action_add_fields(b, fields, row.defaults.id, f);
-	b->listener.add = NULL;
-	plan->action_row = NULL;
-	if (rc == 0)
-		return 0;
-	return fault_is(f, statement_empty_result)
-		       ? refuse_recorded(plan->batch, fields, row.defaults.id, f)
-		       : -1;
+	return refuse_recorded(b, row, id, f);
 }

@@ -1,6 +1,7 @@
 /* Finds out who gave the devices of a list. A certificate finds them best by the donor's number. */
 #include <string.h>
 
+#include "cli/core/output/json.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/text.h"
 #include "cli/core/wording/erasure_text.h"
@@ -8,6 +9,7 @@
 #include "cli/workshop/files/report.h"
 #include "cli/workshop/lists/internal.h"
 #include "proto/base/shell.h"
+#include "proto/event/keys.h"
 
 static int donor_type(const char *text)
 {
@@ -170,27 +172,55 @@ int donors_store(struct list_plan *plan, struct fault *f)
 		       : 0;
 }
 
-int donors_store_row(struct list_plan *plan, const struct fields *row, struct fault *f)
+int donors_note_row(struct list_plan *plan, const struct fields *row, struct fault *f)
 {
-	const char *number = fields_value(row, "donor"), *home = plan->request->home;
+	const char *number = fields_value(row, "donor");
 	const struct column *c = plan->list.column, *end = c + plan->list.columns;
-	struct donor d;
+	char room[CELL_VALUE_SIZE];
 	while (number && c < end && !(column_has_donor_names(c) && *c->last))
 		c++;
-	if (!number || c == end || plan->request->is_dry_run || who_is_private(row)
-	    || fields_value(&plan->donors, number) || donor_find(home, number, &d, f) < 0)
+	if (!number || c == end || who_is_private(row) || !*donor_read_number(number, room)
+	    || json_object_get(plan->donors, room))
+		return 0;
+	json_t *donor = json_pack("{s:o, s:i}", "name", json_path(c->last), "type",
+				  donor_type(fields_value(row, "donor_type")));
+	return json_object_set_new(plan->donors, room, donor) < 0 ? json_refuse(f) : 0;
+}
+
+void donors_see_event(void *plan, const Trac__Event *e, uint64_t, bool)
+{
+	json_t *all = ((struct list_plan *)plan)->donors;
+	if (event_donor(e) && json_object_get(all, event_donor(e)))
+		json_object_set_new(json_object_get(all, event_donor(e)), "is_seen", json_true());
+}
+
+static int store_seen(const char *home, const char *number, const json_t *seen, struct fault *f)
+{
+	const char *name = text_in(seen, "name");
+	struct donor d;
+	if (!json_object_get(seen, "is_seen") || donor_find(home, number, &d, f) < 0)
 		return 0;
 	if (!*d.name)
-		found_text(d.name, c->last, strlen(c->last));
-	d.type = donor_type(fields_value(row, "donor_type"));
-	struct private_db *db = batch_begin_unflushed(plan->batch);
-	const int rc = donor_save(home, &d, false, f);
-	batch_end_unflushed(db);
-	if (rc < 0 && f->code != FAULT_INPUT)
-		return -1;
-	if (plan->donors.count == FIELDS_MAX)
-		fields_clear(&plan->donors);
-	return fields_add(&plan->donors, number, "", f);
+		found_text(d.name, name, strlen(name));
+	d.type = (int)number_in(seen, "type");
+	return donor_save(home, &d, false, f) < 0 && f->code != FAULT_INPUT ? -1 : 0;
+}
+
+int donors_store_seen(struct list_plan *plan, struct fault *f)
+{
+	if (!json_object_size(plan->donors) || plan->request->is_dry_run)
+		return 0;
+	struct private_db *db = private_open(plan->request->home, PRIVATE_WRITE, f);
+	int rc = db ? private_begin(db, f) : -1;
+	if (rc == 0) {
+		for (void *at = json_object_iter(plan->donors); rc == 0 && at;
+		     at = json_object_iter_next(plan->donors, at))
+			rc = store_seen(plan->request->home, json_object_iter_key(at),
+					json_object_iter_value(at), f);
+		rc = private_end(db, rc, f);
+	}
+	private_close(db);
+	return rc;
 }
 
 /* The answer is no part of the row's id, so another answer records nothing twice. */

@@ -5,6 +5,7 @@
 #ifndef TRAC_LISTS_INTERNAL_H
 #define TRAC_LISTS_INTERNAL_H
 
+#include "cli/core/actions/actions.h"
 #include "cli/core/inventory/inventory.h"
 #include "cli/core/output/observer.h"
 #include "cli/workshop/lists/lists.h"
@@ -19,10 +20,10 @@
 
 struct bad_row {
 	unsigned line;
-	char *why, *why_parts; /* owned */
-	char *row;             /* owned; its fields as JSON */
-	char what[100];        /* for people, such as "HP 5CG8123ABC" */
-	struct hash hash;      /* of all cells; with the line, its key in the review list */
+	struct fault why;
+	char *row;        /* owned; its fields as JSON */
+	char what[100];   /* for people, such as "HP 5CG8123ABC" */
+	struct hash hash; /* of all cells; with the line, its key in the review list */
 };
 
 struct refused_row {
@@ -136,11 +137,8 @@ struct list_plan {
 	struct list_counts count;
 	struct list_rejects reject;
 	struct list_known known;
-	struct remarks notes;            /* those that are not stored yet */
-	bool lacks_notes;                /* Storing the notes has failed, which stops the events. */
-	struct fields donors;            /* the numbers of the donors whose names are stored */
+	json_t *donors;                  /* the names in the rows, by the number of their donor */
 	struct register_import *history; /* NULL unless the rows of a register were read */
-	const struct action_row_state *action_row; /* the state of actions.c during one row */
 	bool has_shown_columns;
 };
 
@@ -314,8 +312,11 @@ void bad_rows_clear(struct list_plan *i);
 int donors_plan(struct list_plan *plan, struct fault *f);
 /* Stores the name and the type of that donor. */
 int donors_store(struct list_plan *plan, struct fault *f);
-/* Stores the name that the current row has beside its donor's number. */
-int donors_store_row(struct list_plan *plan, const struct fields *row, struct fault *f);
+/* These note the name that the current row has beside its donor's number, and store the names of
+ * the donors whose events tracd has acknowledged. The second is for the batch's listener. */
+int donors_note_row(struct list_plan *plan, const struct fields *row, struct fault *f);
+void donors_see_event(void *plan, const Trac__Event *e, uint64_t index, bool is_new);
+int donors_store_seen(struct list_plan *plan, struct fault *f);
 int row_take_sensitivity(struct list_plan *plan, struct fields *row, struct fault *f);
 /* Returns true if no certificate would find the device, for lack of its donor's number. */
 bool row_lacks_donor(const struct fields *row);
@@ -332,13 +333,13 @@ int known_find_list(struct list_plan *i, struct fault *f);
 void known_store_list(const struct list_plan *i);
 void known_explain_list(const struct list_plan *i);
 json_t *known_list_json(const struct list_plan *i);
-/* Announces the devices of the rows to the batch, so that the hubs get few questions. */
+/* Announces the devices of the rows to the batch, so that the hubs get few questions. Refuses a
+ * list with too many rows for one device. */
 int known_announce(struct list_plan *i, struct fault *f);
 /* Adds the questions about rows that are recorded with another donor, or on another day. */
 int known_check_rows(struct list_plan *i, struct fault *f);
-/* Adds the row to the batch, unless the log contradicts it. */
-int known_add_row(struct list_plan *i, struct fields *l, struct defaults *d,
-		  const struct made_id *id, struct fault *f);
+/* Adds the action of a row to the batch, unless the log has it in another form. */
+int known_add_row(struct list_plan *i, struct action *a, struct fault *f);
 /* Reports to the observer how many rows were skipped and why, and how many devices were recorded as
  * locked. */
 void known_explain_rows(const struct list_plan *i);
@@ -403,10 +404,10 @@ int missing_take_date(struct list_plan *plan, struct fault *f);
 
 /* --- rows.c --- */
 
-/* Collects the notes of the current row. */
-void notes_collect(struct list_plan *i, const struct fields *l);
-int notes_store(struct list_plan *i, struct fault *f);
-/* Records all rows of a list that is not a register, or only checks them in a dry run. */
+/* Adds the notes of the current row to `out`, as FIELD_REMARK. */
+int row_take_remarks(const struct list *l, const struct fields *row, struct fields *out,
+		     struct fault *f);
+/* Records all rows of a list that is not a register. */
 int rows_record(struct list_plan *i, struct fault *f);
 
 /* --- register_values.c; register.h has its other functions --- */
@@ -449,11 +450,8 @@ int preview_open_questions(struct list_plan *plan, struct fault *f);
 
 /* Reads a column "action" as the kind, and the columns of the fields that only actions have. */
 int actions_find_columns(struct list *l, struct fault *f);
-/* Marks that the list has a column for the result, so that an action implies none. A column that is
- * not read counts too, unless it reports a success in this row. */
-void actions_mark_result(const struct list *l, struct fields *row);
-/* Records a row as trac record would, or only validates it in a dry run. This needs tracd. */
-int actions_add_row(struct list_plan *plan, const struct fields *fields, const struct defaults *d,
-		    const struct made_id *made, struct fault *f);
+/* Reads a row of a list with a column of actions, as trac record reads its words. */
+int actions_read_row(struct list_plan *plan, struct fields *row, struct action *out,
+		     struct fault *f);
 
 #endif

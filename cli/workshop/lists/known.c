@@ -145,6 +145,19 @@ static const Trac__Event *find_wrong(const struct list_plan *i, const struct fie
 
 /* --- here since another day --- */
 
+/* The rules question a number that is here under another maker, or that an edit has replaced. */
+static bool may_be_other_device(const struct life *life, const struct fields *l)
+{
+	const char *serial = fields_value(l, "serial");
+	if (!serial)
+		return false;
+	const struct ident row = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial, fields_text(l, "maker"));
+	const struct ident *own = life_serial(life, row.value, NULL);
+	const struct ident *replaced = life_mistyped_serial(life);
+	return (replaced && ident_is(replaced, serial))
+	       || (own && *own->scope && *row.scope && !life_serial(life, row.value, row.scope));
+}
+
 /* Writes the day since which the device of the row is here, if that is another one. */
 static bool is_here(const struct list_plan *i, const struct fields *l, const struct view *v,
 		    char since[TIME_TEXT])
@@ -155,7 +168,7 @@ static bool is_here(const struct list_plan *i, const struct fields *l, const str
 	for (unsigned n = 0; n < v->lives.count && !at; n++) {
 		const struct life *life = &v->lives.life[n];
 		if (life_is_here(life) && !strcmp(life->holder, i->batch->member)
-		    && !life_is_other_phone(life, l)
+		    && !life_is_other_phone(life, l) && !may_be_other_device(life, l)
 		    && (life_imei(life) || !life_shared_serial(life)))
 			at = life_arrival(life, life->holder);
 	}
@@ -233,7 +246,7 @@ static int ask_rows(struct list_plan *i, struct asked_rows *a, struct fault *f)
 	struct client *c = &i->batch->client;
 	bool is_recorded[ALIKE_ASKED_MAX];
 	unsigned kept = 0;
-	made_ids_recorded(c, a->id, a->count, is_recorded);
+	made_ids_read(c, a->id, a->count, NULL, is_recorded, &(struct fault){ 0 });
 	for (unsigned k = 0; k < a->count; k++) {
 		if (is_recorded[k])
 			hashtable_add(&i->known.recorded_names, a->name[k]);
@@ -304,13 +317,13 @@ static void look(struct list_plan *i, const struct fields *l, bool by_tag, struc
 	if (!name || fields_value(l, "id") || !needs_lookup(i, name))
 		return;
 	i->known.asked++;
-	if (i->batch->queue)
-		batch_look_fields(i->batch, l, name, v, &ignored);
+	batch_look_fields(i->batch, l, name, v, &ignored);
 }
 
 int known_announce(struct list_plan *i, struct fault *f)
 {
-	if (i->known.is_announced || !i->batch->queue)
+	struct hashtable devices = { 0 };
+	if (i->known.is_announced)
 		return 0;
 	i->known.is_announced = true;
 	int got = list_again(&i->list, f) < 0 ? -1 : 1;
@@ -320,27 +333,28 @@ int known_announce(struct list_plan *i, struct fault *f)
 		if (got < 0 && f->code == FAULT_INPUT)
 			got = 1;
 		batch_expect_fields(i->batch, &l);
+		if (got > 0 && action_count_row(&devices, &l, f) < 0)
+			got = -1;
 		fields_clear(&l);
 	}
+	hashtable_clear(&devices);
 	return got < 0 ? -1 : 0;
 }
 
 static int correct(struct list_plan *i, const uint8_t wrong[EVENT_ID_SIZE],
 		   const uint8_t right[EVENT_ID_SIZE], struct fault *f)
 {
-	char target[2 * EVENT_ID_SIZE + 1], replacement[2 * EVENT_ID_SIZE + 1];
-	struct fields l = { 0 };
-	struct made_id id = { 0 };
-	struct defaults d = { .commune = i->commune, .now_ms = clock_now_ms() };
-	hex_write(target, wrong, EVENT_ID_SIZE);
-	hex_write(replacement, right, EVENT_ID_SIZE);
-	const int rc = fields_say(&l, f, "kind", "corrected", "target", target, "reason",
-				  "incorrect_data", "replacement", replacement, NULL) < 0
-		|| made_id_add_fields(i->batch->id_name, &l, &id, f) < 0
-		|| batch_add_made(i->batch, &l, &d, &id, i->list.line, f) < 0 ? -1 : 0;
-	fields_clear(&l);
+	const struct correction c = { wrong, right, .line = i->list.line, .is_derived = true };
+	const int rc = correction_add(i->batch, c, f);
 	i->count.mended += rc == 0;
 	return rc;
+}
+
+/* Adds the action with the id in a->id, instead of the one that its row makes. */
+static int add_with_id(struct batch *b, struct action *a, struct fault *f)
+{
+	a->made.count = 0;
+	return batch_add_action(b, a, f);
 }
 
 /* Who wipes a device first and then records its arrival of the same day has received it before. */
@@ -362,9 +376,9 @@ static int date_before_work(const struct list_plan *i, struct fields *l, const s
 	return first ? fields_set(l, "date", text, f) : 0;
 }
 
-static int add_row(struct list_plan *i, struct fields *l, struct defaults *d,
-		   const struct made_id *id, const struct view *v, struct fault *f)
+static int add_row(struct list_plan *i, struct action *a, const struct view *v, struct fault *f)
 {
+	struct fields *l = &a->fields;
 	struct batch *b = i->batch;
 	char since[TIME_TEXT], date[30];
 	struct hash h;
@@ -373,9 +387,9 @@ static int add_row(struct list_plan *i, struct fields *l, struct defaults *d,
 	bool needs_id = wrong != NULL;
 	for (unsigned k = 0, n = 0; !needs_id && (line = lives_next(&v->lives, &k, &n));)
 		needs_id = line->notes & NOTE_CORRECTED;
-	if (needs_id && made_id_ask(&b->client, id, d->id, f) < 0)
+	if (needs_id && made_id_ask(&b->client, &a->made, a->id, f) < 0)
 		return -1;
-	line = needs_id ? known_event(&v->lives, d->id) : NULL;
+	line = needs_id ? known_event(&v->lives, a->id) : NULL;
 	const struct life_line *at = line;
 	const bool is_back = line && (line->notes & NOTE_CORRECTED)
 		&& !view_is_replaced(v, line->input);
@@ -383,9 +397,9 @@ static int add_row(struct list_plan *i, struct fields *l, struct defaults *d,
 	 * as fixed, so that who says the same twice records nothing twice; the first bytes are the
 	 * time */
 	while ((wrong || is_back) && at && !line_stands(at)) {
-		hash_bytes(d->id, EVENT_ID_SIZE, &h);
-		memcpy(d->id + 6, h.b, EVENT_ID_SIZE - 6);
-		at = known_event(&v->lives, d->id);
+		hash_bytes(a->id, EVENT_ID_SIZE, &h);
+		memcpy(a->id + 6, h.b, EVENT_ID_SIZE - 6);
+		at = known_event(&v->lives, a->id);
 	}
 	i->known.rows += wrong || is_back;
 	if (wrong) {
@@ -395,36 +409,36 @@ static int add_row(struct list_plan *i, struct fields *l, struct defaults *d,
 		if (wrong->body_case == TRAC__EVENT__BODY_RECEIVED
 		    && fields_set(l, "date", date, f) < 0)
 			return -1;
-		return keep_answers(wrong, l, f) < 0 || batch_add(b, l, d, i->list.line, f) < 0
+		return keep_answers(wrong, l, f) < 0 || add_with_id(b, a, f) < 0
 			? -1
-			: correct(i, wrong->id.data, d->id, f);
+			: correct(i, wrong->id.data, a->id, f);
 	}
 	if (is_back && (i->option.again || at))
-		return batch_add(b, l, d, i->list.line, f);
+		return add_with_id(b, a, f);
 	i->count.back += is_back;
 	if (is_back)
 		return 0;
 	const Trac__Event *arrival = find_recorded_arrival(i, l, v);
 	if (arrival) {
 		/* With the id of that event, the row counts as recorded before. */
-		memcpy(d->id, arrival->id.data, EVENT_ID_SIZE);
+		memcpy(a->id, arrival->id.data, EVENT_ID_SIZE);
 		i->known.rows++;
-		return batch_add(b, l, d, i->list.line, f);
+		return add_with_id(b, a, f);
 	}
 	const bool here = !i->option.again && is_here(i, l, v, since);
 	i->count.here += here;
 	i->known.rows += here;
 	if (!here && date_before_work(i, l, v, f) < 0)
 		return -1;
-	return here ? 0 : batch_add_made(b, l, d, id, i->list.line, f);
+	return here ? 0 : batch_add_action(b, a, f);
 }
 
-int known_add_row(struct list_plan *i, struct fields *l, struct defaults *d,
-		  const struct made_id *id, struct fault *f)
+int known_add_row(struct list_plan *i, struct action *a, struct fault *f)
 {
+	const struct fields *l = &a->fields;
 	struct view v = { 0 };
 	look(i, l, i->reading.corrects || row_lacks_donor(l), &v);
-	const int rc = add_row(i, l, d, id, &v, f);
+	const int rc = add_row(i, a, &v, f);
 	if (rc == 0 && row_lacks_donor(l)) {
 		const bool is_known = find_donor(i, l, NULL, &v) != NULL;
 		i->known.rows += is_known;
@@ -538,18 +552,6 @@ int known_check_rows(struct list_plan *i, struct fault *f)
 
 /* --- one serial, two devices --- */
 
-static const char known_twice[] = FAULT_WORDS(
-	"%s is known with another inventory number: look at the label, and say whether "
-	"this is the same device");
-static const char listed_twice[] = FAULT_WORDS(
-	"line %u has the serial %.60s, too, with another inventory number: look at "
-	"both labels, and say whether they are one device");
-
-bool lists_is_known_twice(const struct fault *why)
-{
-	return fault_is(why, known_twice) || fault_is(why, listed_twice);
-}
-
 /* People keep no longer lists by hand; further rows are not compared. */
 #define COMPARED_MAX 100000
 
@@ -590,8 +592,12 @@ int known_compare_row(struct list_plan *i, const struct fields *l, struct fault 
 						 "with the model %.48s instead of %.48s. Check the "
 						 "labels on both devices",
 				 first->line, serial, first->model, model);
-	if (first && tag && *first->tag && strncmp(first->tag, tag, sizeof first->tag - 1))
-		return fault_set(f, FAULT_INPUT, listed_twice, first->line, serial);
+	if (first && tag && *first->tag && strncmp(first->tag, tag, sizeof first->tag - 1)) {
+		fault_set(f, FAULT_INPUT, "line %u has the serial %.60s, too, with another inventory "
+					  "number: look at both labels, and say whether they are one "
+					  "device", first->line, serial);
+		return fault_add_cause(f, CAUSE_OTHER_TAG);
+	}
 	if (!first) {
 		ARRAY_MORE(i->known.row_model, i->known.serials.count, i->known.row_models);
 		struct row_model *row = &i->known.row_model[i->known.serials.count];
@@ -611,7 +617,7 @@ int known_check_device(const struct list_plan *i, const struct fields *l, struct
 {
 	struct client *c = &i->batch->client;
 	const char *serial = fields_value(l, "serial"), *maker = fields_value(l, "maker");
-	if (!serial || i->request->is_dry_run || i->reading.announces || i->reading.corrects
+	if (!serial || i->batch->is_offline || i->reading.announces || i->reading.corrects
 	    || !ident_is_disk_like(serial, maker ? maker : "") || value_names_device(c, serial))
 		return 0;
 	return fault_set(f, FAULT_INPUT, "%s looks like a disk rather than a device. Disks are "
@@ -667,7 +673,9 @@ static void check_one(struct batch *b, struct named *n, const struct alike_asked
 	}
 	const struct life *l = asked->is_known && *n->tag ? life_meant(known, n->serial) : NULL;
 	if (l && life_has_other(l, TRAC__IDENTIFIER_KIND__ASSET_TAG, n->tag)) {
-		fault_set(&why, FAULT_INPUT, known_twice, n->serial);
+		fault_set(&why, FAULT_INPUT, "%s is known with another inventory number: look at the "
+					     "label, and say whether this is the same device", n->serial);
+		fault_add_cause(&why, CAUSE_OTHER_TAG);
 		batch_refuse(b, n->at, &why);
 	}
 }
@@ -679,7 +687,7 @@ int known_check_alike(void *ctx, struct fault *f)
 	struct named named[ALIKE_ASKED_MAX];
 	bool recorded[BATCH_EVENTS];
 	unsigned count = 0;
-	made_ids_recorded(&b->client, batch_made_id(b, 0), b->count, recorded);
+	made_ids_read(&b->client, batch_made_id(b, 0), b->count, NULL, recorded, &(struct fault){ 0 });
 	for (unsigned at = b->count; at-- > 0;) {
 		named[count].at = at;
 		if (!recorded[at])
@@ -955,7 +963,7 @@ void old_rows_read(struct list_plan *i)
 	struct waiting seen, *r = i->request->review;
 	int rc = i->request->name_in_folder
 			 ? 0
-			 : waiting_open(r = &seen, i->request->home, false, &ignored);
+			 : waiting_open(r = &seen, i->request->home, &ignored);
 	i->known.of_others = i->batch->result.known_before;
 	i->known.old = rc == 0 ? calloc(r->count + 1, sizeof *i->known.old) : NULL;
 	for (unsigned k = 0; i->known.old && k < r->count; k++) {
@@ -972,6 +980,7 @@ void old_rows_read(struct list_plan *i)
 			continue;
 		}
 		row_make_plain(&old->said);
+		fields_drop(&old->said, FIELD_REMARK);
 		old->names = names_of(&old->said, old->name);
 		i->known.olds++;
 	}
@@ -1054,9 +1063,9 @@ int old_rows_done(struct list_plan *i, struct fault *f)
 		old->is_done = old->is_done && (old->names || is_copy) && !is_refused_again(i, old);
 		i->count.settled += old->is_done;
 	}
-	if (!i->count.settled)
+	if (!i->count.settled || i->request->is_dry_run)
 		return 0;
-	if (r->lock < 0 && waiting_open(r, i->request->home, true, f) < 0)
+	if (!r->home && waiting_open(r, i->request->home, f) < 0)
 		return -1;
 	for (unsigned k = 0; k < i->known.olds; k++) {
 		if (i->known.old[k].is_done)

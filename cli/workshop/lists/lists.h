@@ -40,7 +40,7 @@ struct lists_request {
 	bool wants_result; /* The caller presents lists_result(), so the observer gets no errors. */
 	struct batch *batch;
 	struct waiting *review; /* the review queue; opened when a row first needs it */
-	/* Opens the batch, unless it is open. */
+	/* Opens the batch, unless it is open. In a dry run without tracd, it is then offline. */
 	int (*connect)(void *context, struct fault *f);
 	/* Decides whether the day or the month comes first. `answer` may be NULL. */
 	int (*order_dates)(void *context, struct list *l, const char *answer, struct fault *f);
@@ -133,8 +133,6 @@ struct lists_summary lists_summarise(const struct list_plan *plan);
 
 /* Returns true if the titles of a file name an identifier and another field. */
 bool lists_recognise(const char *path);
-/* Returns true for the rejection of a serial number that is known with another inventory number. */
-bool lists_is_known_twice(const struct fault *why);
 
 /* --- the rules that lists of requests and other files share --- */
 

@@ -254,7 +254,6 @@ static int add_event(struct list_plan *i, const struct fields *row, struct field
 		     struct fault *f)
 {
 	struct batch *b = i->batch;
-	struct defaults d = { .commune = i->commune, .now_ms = clock_now_ms() };
 	const bool is_dated = list_column(&i->list, "date") || i->option.again;
 	const char *date = fields_value(row, i->reading.is_register ? "arrived_on" : "date");
 	struct made_id id = { 0 };
@@ -268,7 +267,8 @@ static int add_event(struct list_plan *i, const struct fields *row, struct field
 	if (fields_value(event, "device_type")
 	    && fields_set(event, "device_type", type ? type : "other", f) < 0)
 		return -1;
-	if (batch_add_made(b, event, &d, &id, i->list.line, &refusal) < 0 && b->client.fd < 0)
+	const struct action a = { FROM_EVENT, .fields = *event, .line = i->list.line, .made = id };
+	if (batch_add_action(b, &a, &refusal) < 0 && !b->is_offline && b->client.fd < 0)
 		return fault_take(f, refusal.code, refusal.text, refusal.parts);
 	return 0;
 }
@@ -306,7 +306,7 @@ static int record_columns(struct list_plan *i, enum passed columns, unsigned *co
 	bool is_filled = false;
 	for (unsigned k = 0; k < i->list.columns; k++)
 		is_filled |= i->list.column[k].passed == columns && i->list.column[k].filled;
-	if (!is_filled || i->request->is_dry_run)
+	if (!is_filled)
 		return 0;
 	const int rc = add_events(i, columns, f);
 	*count = (unsigned)(r->recorded - recorded);

@@ -221,10 +221,8 @@ static int plan_events(struct list_plan *plan, struct fault *f)
 		return -1;
 	if (q->name_in_folder || plan->refusal.code)
 		return 0;
-	/* A dry run works without tracd. */
-	const bool needs_tracd = !q->is_dry_run || (q->is_attended && q->wants_result);
-	const bool is_connected = needs_tracd && q->connect(q->context, f) == 0;
-	if ((!is_connected && !q->is_dry_run) || (is_connected && known_check_rows(plan, f) < 0))
+	if (q->connect(q->context, f) < 0
+	    || (!plan->batch->is_offline && known_check_rows(plan, f) < 0))
 		return -1;
 	const struct kind *k = list_kind(l);
 	if (k && !list_column(l, "agreement")
@@ -344,6 +342,7 @@ int lists_plan(const struct lists_request *q, struct list_plan **out, struct fau
 	plan->questions = json_array();
 	plan->used_lines = json_object();
 	plan->types = json_object();
+	plan->donors = json_object();
 	home_commune(q->home, plan->commune);
 	if (open_list(plan, f) < 0)
 		return -1;
@@ -362,8 +361,7 @@ void lists_free(struct list_plan *plan)
 	register_free(plan->history);
 	bad_rows_clear(plan);
 	known_clear(plan);
-	remarks_clear(&plan->notes);
-	fields_clear(&plan->donors);
+	json_decref(plan->donors);
 	json_decref(plan->questions);
 	json_decref(plan->used_lines);
 	json_decref(plan->types);
@@ -405,7 +403,7 @@ static int apply_events(struct list_plan *plan, struct fault *f)
 		plan->batch->options.reports_names = observer_explains();
 	}
 	int rc = rows_record(plan, f) < 0 ? -1 : old_rows_done(plan, f);
-	if (rc == 0 && (q->is_dry_run || plan->batch->result.known_before || plan->count.here))
+	if (rc == 0 && (plan->batch->result.known_before || plan->count.here))
 		rc = types_correct(plan, f);
 	if (plan->count.bad && !q->is_dry_run && bad_rows_keep(plan, &later) < 0 && rc == 0)
 		rc = fault_take(f, later.code, later.text, later.parts);
@@ -430,7 +428,7 @@ int lists_apply(struct list_plan *plan, struct fault *f)
 	if (!q->is_dry_run && !q->name_in_folder)
 		memory_store(plan);
 	if (plan->history)
-		return q->is_dry_run ? 0 : register_apply(plan->history, f);
+		return register_apply(plan->history, f);
 	if (apply_events(plan, f) < 0)
 		return name_list(q, f);
 	/* A repeated import may skip a list that is remembered, so this comes last. */

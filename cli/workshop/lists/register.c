@@ -143,9 +143,8 @@ static int read_row(struct register_import *r, struct fault *f)
 		register_refuse_row(r, row, f);
 		return 1;
 	}
-	row->first_note = plan->notes.count;
-	notes_collect(plan, &row->cells);
-	row->notes = plan->notes.count - row->first_note;
+	if (row_take_remarks(&plan->list, &row->cells, &row->notes, f) < 0)
+		return -1;
 	return register_learn(r, &row->cells, f) < 0 ? -1 : 1;
 }
 
@@ -335,10 +334,9 @@ int register_plan(struct list_plan *plan, struct fault *f)
 				       .meanings = json_object(),
 				       .questions = json_array(),
 				       .cells.unsaved.max = SIZE_MAX,
-				       .shelves.max = SIZE_MAX,
 				       .copies = { .batch = plan->batch },
 				       .corrected.max = SIZE_MAX };
-	if (q->connect(q->context, f) < 0)
+	if (q->connect(q->context, f) < 0 || plan->batch->is_offline)
 		return -1;
 	types_plan(plan);
 	r->db = private_open(q->home, q->is_dry_run ? PRIVATE_READ : PRIVATE_WRITE, f);
@@ -370,31 +368,17 @@ bool register_has_changes(const struct register_import *r)
 
 /* --- recording --- */
 
-/* register_predict() has given an id to the notes that are new. */
-static int store_notes(struct register_import *r, struct fault *f)
-{
-	struct remarks *all = &r->plan->notes;
-	struct remark *chosen = calloc(all->count + 1, sizeof *chosen);
-	unsigned count = 0;
-	for (unsigned i = 0; i < all->count; i++) {
-		if (all->at[i].id)
-			chosen[count++] = all->at[i];
-	}
-	const int rc = count ? remarks_add(r->home, chosen, count, f) : 0;
-	free(chosen);
-	return rc;
-}
-
 /* The row is among the last ones that were added. */
-static bool note_refused(void *ctx, unsigned line, const struct fault *why)
+static bool note_refused(void *ctx, const struct fault *why)
 {
+	const unsigned line = why->about.line;
 	struct register_import *r = ctx;
 	struct register_row *row = r->newest;
 	while (row > r->row && row->line != line)
 		row--;
 	if (row->line != line)
 		return false;
-	row_forget_queued(r, row);
+	changes_forget(r, row);
 	r->plan->count.good--;
 	r->outcome[COUNT_REFUSED]++;
 	reject_show(r->plan, r->plan->count.bad + 1, line, why);
@@ -421,15 +405,19 @@ int register_apply(struct register_import *r, struct fault *f)
 	r->batch->options.reports_warnings = false;
 	r->batch->options.no_names = r->plan->option.no_names;
 	random_event_id(clock_now_ms(), r->copies.edit);
-	int rc = batch_check_space(r->batch, f) < 0 ? -1 : register_save_answers(r, f);
-	for (struct register_row *row = r->row; rc == 0 && row < r->row + r->row_count; row++) {
+	const bool is_real = !r->batch->options.is_dry_run;
+	int rc = batch_check_space(r->batch, f) < 0 || (is_real && register_save_answers(r, f) < 0)
+			 ? -1
+			 : 0;
+	for (struct register_row *row = r->row; is_real && rc == 0 && row < r->row + r->row_count;
+	     row++) {
 		rc = row->is_renumbered && !row->is_refused ? row_renumber(r, row, f) : 0;
 		row->is_renumbered = false;
 	}
-	if (rc < 0 || store_notes(r, f) < 0 || record_rows(r, f) < 0)
+	if (rc < 0 || record_rows(r, f) < 0)
 		return -1;
 	r->batch->result.known_before = r->outcome[COUNT_UNCHANGED];
-	return register_save_rows(r, f) < 0 ? -1 : record_details(r->plan, f);
+	return is_real && register_save_rows(r, f) < 0 ? -1 : record_details(r->plan, f);
 }
 
 void register_free(struct register_import *r)
@@ -438,6 +426,7 @@ void register_free(struct register_import *r)
 		return;
 	for (struct register_row *row = r->row; row < r->row + r->row_count; row++) {
 		fields_clear(&row->cells);
+		fields_clear(&row->notes);
 		free(row->key);
 		free(row->former);
 	}
@@ -447,7 +436,6 @@ void register_free(struct register_import *r)
 	json_decref(r->questions);
 	json_decref(r->corrections);
 	buffer_clear(&r->cells.unsaved);
-	buffer_clear(&r->shelves);
 	buffer_clear(&r->corrected);
 	free(r);
 }

@@ -56,8 +56,7 @@ enum register_count {
 
 struct register_row {
 	unsigned line;
-	unsigned first_note, notes; /* its notes among those of the plan */
-	struct fields cells;
+	struct fields cells, notes;
 	char *key;                      /* owned; the normalised identifier of its device */
 	char *former;                   /* owned; its key before a confirmed correction, or NULL */
 	uint8_t arrival[EVENT_ID_SIZE]; /* the id of its arrival, or zeros */
@@ -67,6 +66,7 @@ struct register_row {
 	bool continues;     /* It has no arrival, and the log has that of its stay. */
 	bool is_repeated;   /* A later sheet continues this stay. */
 	bool is_renumbered; /* The row corrects the number or the maker of its device. */
+	bool has_new_note, has_new_shelf; /* They are for an arrival that is recorded already. */
 	uint16_t asked;     /* a bit for each step about which the plan has a question */
 	bool may_be_tagged; /* Its device may be recorded with only its inventory number. */
 };
@@ -156,10 +156,10 @@ struct register_import {
 	unsigned row_questions; /* about single rows, apart from the open ones */
 	unsigned supported;     /* a bit for each group of indicators that a row supports */
 	struct cell_hashes cells;
-	struct buffer shelves; /* the id of an arrival and its placement, for each shelf to store */
 	struct copies copies;
 	struct buffer corrected;     /* the ids of the events that the waiting copies replace */
 	struct register_row *newest; /* the last row that was added to the batch */
+	unsigned flushed;            /* the number of rows whose changes are stored */
 };
 
 /* --- register_values.c: the meanings of statuses, results and donors --- */
@@ -389,7 +389,6 @@ int register_save_rows(const struct register_import *r, struct fault *f);
 
 /* These two drop what waits to be stored for a row that a rule has refused. */
 void changes_forget(struct register_import *r, const struct register_row *row);
-void row_forget_queued(struct register_import *r, const struct register_row *row);
 
 /* --- register_outcome.c: the stock and the alarms after the import --- */
 

@@ -249,8 +249,8 @@ static void write_stated(const struct register_import *r, const struct row_plan 
 						  ? NULL
 						  : one->value);
 	} else if (!strcmp(t->field, "note")) {
-		for (unsigned i = 0; i < p->row->notes; i++)
-			write_value(text, r->plan->notes.at[p->row->first_note + i].text);
+		for (unsigned i = 0; i < p->row->notes.count; i++)
+			write_value(text, p->row->notes.at[i].value);
 	} else if (t->is_of_row && field != KIND) {
 		write_value(text, fields_value(cells, t->field));
 		write_value(text, second);

@@ -199,11 +199,12 @@ static int merge_row(struct register_import *r, struct register_row *stay, struc
 		    && fields_set(&stay->cells, c->name, c->value, f) < 0)
 			return -1;
 	}
-	if (!stay->notes) {
-		stay->first_note = row->first_note;
+	if (!stay->notes.count) {
 		stay->notes = row->notes;
+		row->notes = (struct fields){ 0 };
 	}
 	fields_clear(&row->cells);
+	fields_clear(&row->notes);
 	return 0;
 }
 

@@ -205,14 +205,6 @@ static void count_erasure(struct register_import *r, const struct row_plan *p,
 		r->count[has_only_date ? COUNT_ERASED_BY_DATE : COUNT_ERASED_BY_RESULT]++;
 }
 
-/* Only a changed note is stored, so that one that was removed or erased does not return. */
-static void select_notes(struct register_import *r, const struct row_plan *p)
-{
-	for (unsigned i = 0; i < p->row->notes; i++)
-		r->plan->notes.at[p->row->first_note + i].id =
-			!p->is_undone && changes_has(p, ROW_ARRIVAL, "note");
-}
-
 int register_predict(struct register_import *r, const struct row_plan *p, struct fault *f)
 {
 	struct history h = { 0 };
@@ -241,7 +233,6 @@ int register_predict(struct register_import *r, const struct row_plan *p, struct
 	r->count[COUNT_CORRECTED] += p->renumbering != NULL;
 	if (p->renumbering)
 		list_correction(r, p, "received", false, p->renumbering);
-	select_notes(r, p);
 	for (size_t k = 0; k < sizeof needs / sizeof *needs; k++) {
 		if (p->step[needs[k].step].event.count
 		    && fields_value(&p->row->cells, needs[k].cell))

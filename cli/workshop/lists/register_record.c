@@ -40,23 +40,88 @@ int row_renumber(struct register_import *r, const struct register_row *row, stru
 	return rc;
 }
 
-static int add_new(struct batch *b, const struct row_step *s, unsigned line, struct fault *f)
+/* --- the note and the shelf, which belong to the arrival --- */
+
+/* Only a changed note is stored, so that one that was removed or erased does not return. */
+static bool has_new_note(const struct row_plan *p)
 {
-	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
-	struct fields event = { 0 };
-	memcpy(d.id, s->id, EVENT_ID_SIZE);
-	const int rc = row_step_copy_stated(s, &event, f) < 0 || event_take_noon(&event, f) < 0
-			       ? -1
-			       : batch_add(b, &event, &d, line, f);
-	fields_clear(&event);
+	return !p->is_undone && changes_has(p, ROW_ARRIVAL, "note");
+}
+
+static bool has_new_shelf(const struct register_import *r, const struct row_plan *p)
+{
+	if (p->fate != COUNT_IN_STOCK || p->is_undone || !changes_has(p, ROW_ARRIVAL, "shelf"))
+		return false;
+	/* The first import of this version must not undo a move that was recorded since. */
+	return p->has_earlier || !p->life
+	       || placements_get(r->db, p->row->key, &(struct placement){}, &(struct fault){}) == 0;
+}
+
+static struct placement make_placement(const struct register_row *row)
+{
+	const char *shelf = fields_text(&row->cells, "shelf");
+	const size_t size = character_boundary(shelf, strnlen(shelf, SHELF_NAME_MAX));
+	struct placement placed = {};
+	snprintf(placed.device, sizeof placed.device, "%s", row->key);
+	snprintf(placed.shelf, sizeof placed.shelf, "%.*s", (int)size, shelf);
+	return placed;
+}
+
+/* A changed cell of a recorded arrival has no event. It is stored with the hashes of its row. */
+static int store_changed_cells(struct private_db *db, const struct register_row *row,
+			       struct fault *f)
+{
+	const struct placement placed = make_placement(row);
+	const int64_t now_ms = clock_now_ms();
+	char today[TIME_TEXT];
+	for (unsigned i = 0; row->has_new_note && i < row->notes.count; i++) {
+		date_text(now_ms, clock_zone(now_ms), false, today);
+		if (notes_import(db,
+				 (struct note_row){ 0, today, row->key, row->notes.at[i].value }, f)
+		    < 0)
+			return -1;
+	}
+	if (!row->has_new_shelf)
+		return 0;
+	return placements_remove(db, row->arrival, f) < 0
+		       ? -1
+		       : placements_add(db, row->arrival, &placed, f);
+}
+
+static int store_changes(struct register_import *r, struct fault *f)
+{
+	for (; r->row + r->flushed <= r->newest; r->flushed++) {
+		const struct register_row *row = &r->row[r->flushed];
+		if (!row->is_refused && store_changed_cells(r->db, row, f) < 0)
+			return -1;
+	}
+	return changes_store(r, f);
+}
+
+/* --- events --- */
+
+static int add_new(struct register_import *r, const struct row_plan *p, const struct row_step *s,
+		   struct fault *f)
+{
+	const struct placement placed = make_placement(p->row);
+	struct action a = { FROM_EVENT, .line = p->row->line };
+	memcpy(a.id, s->id, EVENT_ID_SIZE);
+	int rc = row_step_copy_stated(s, &a.fields, f) < 0 ? -1 : event_take_noon(&a.fields, f);
+	if (rc == 0 && s == &p->step[ROW_ARRIVAL]) {
+		a.placement = has_new_shelf(r, p) ? &placed : NULL;
+		rc = has_new_note(p) ? fields_copy(&a.fields, &p->row->notes, f) : 0;
+	}
+	if (rc == 0)
+		rc = batch_add_action(r->batch, &a, f);
+	action_clear(&a);
 	return rc;
 }
 
-static int record_step(struct register_import *r, const struct row_step *s, unsigned line,
-		       struct fault *f)
+static int record_step(struct register_import *r, const struct row_plan *p,
+		       const struct row_step *s, struct fault *f)
 {
 	uint8_t id[EVENT_ID_SIZE];
-	if ((s->is_new && add_new(r->batch, s, line, f) < 0)
+	if ((s->is_new && add_new(r, p, s, f) < 0)
 	    || (s->old && batch_cite(r->batch, s->old->input, f) < 0))
 		return -1;
 	if (!s->old)
@@ -68,100 +133,61 @@ static int record_step(struct register_import *r, const struct row_step *s, unsi
 	}
 	random_event_id(clock_now_ms(), id);
 	step_mark(id, ROW_CORRECTION);
-	return correction_add(r->batch, id, line_id(s->old), s->is_new ? s->id : NULL, f);
+	return correction_add(r->batch,
+			      (struct correction){ line_id(s->old), s->is_new ? s->id : NULL, id,
+						   .line = p->row->line },
+			      f);
 }
 
 static int add_further(struct batch *b, const struct fields *link, unsigned line, struct fault *f)
 {
-	struct defaults d = { .commune = b->commune, .now_ms = clock_now_ms() };
-	struct made_id id = { 0 };
-	return made_id_add_fields(b->id_name, link, &id, f) < 0
-		       ? -1
-		       : batch_add_made(b, link, &d, &id, line, f);
-}
-
-/* The shelf belongs to the arrival, so it is undone with the import. The queue has the id first. */
-static void queue_shelf(struct register_import *r, const struct row_plan *p)
-{
-	const char *shelf = fields_value(&p->row->cells, "shelf");
-	struct placement placed = { 0 };
-	if (p->fate != COUNT_IN_STOCK || p->is_undone || !changes_has(p, ROW_ARRIVAL, "shelf"))
-		return;
-	/* The first import of this version must not undo a move that was recorded since. */
-	if (!p->has_earlier && p->life
-	    && placements_get(r->db, p->row->key, &placed, &(struct fault){ 0 }) != 0)
-		return;
-	const size_t size = shelf ? character_boundary(shelf, strnlen(shelf, SHELF_NAME_MAX)) : 0;
-	snprintf(placed.device, sizeof placed.device, "%s", p->row->key);
-	snprintf(placed.shelf, sizeof placed.shelf, "%.*s", (int)size, shelf ? shelf : "");
-	write_bytes(&r->shelves, p->row->arrival, EVENT_ID_SIZE);
-	write_bytes(&r->shelves, &placed, sizeof placed);
-}
-
-void row_forget_queued(struct register_import *r, const struct register_row *row)
-{
-	const size_t size = EVENT_ID_SIZE + sizeof(struct placement);
-	changes_forget(r, row);
-	for (size_t at = 0; at < r->shelves.used; at += size) {
-		uint8_t *entry = r->shelves.data + at;
-		if (memcmp(entry, row->arrival, EVENT_ID_SIZE) != 0)
-			continue;
-		r->shelves.used -= size;
-		memmove(entry, entry + size, r->shelves.used - at);
-		return;
-	}
-}
-
-static int store_shelves(struct register_import *r, struct fault *f)
-{
-	struct placement placed;
-	int rc = buffer_check(&r->shelves, FAULT_WORDS("the list"), f);
-	for (size_t at = 0; rc == 0 && at < r->shelves.used; at += EVENT_ID_SIZE + sizeof placed) {
-		memcpy(&placed, r->shelves.data + at + EVENT_ID_SIZE, sizeof placed);
-		rc = placements_remove(r->db, r->shelves.data + at, f) < 0
-			     ? -1
-			     : placements_add(r->db, r->shelves.data + at, &placed, f);
-	}
-	buffer_reset(&r->shelves);
-	return rc;
+	struct action a = { FROM_EVENT, .fields = *link, .line = line };
+	return made_id_add_fields(b->id_name, link, &a.made, f) < 0 ? -1
+								    : batch_add_action(b, &a, f);
 }
 
 int register_flush(struct register_import *r, struct fault *f)
 {
-	if (batch_send(r->batch, f) < 0
-	    || (r->corrected.used && requests_follow_names(r->home, &r->corrected, f) < 0))
+	if (batch_send(r->batch, f) < 0)
+		return -1;
+	if (r->batch->options.is_dry_run) {
+		buffer_reset(&r->cells.unsaved);
+		return 0;
+	}
+	if (r->corrected.used && requests_follow_names(r->home, &r->corrected, f) < 0)
 		return -1;
 	buffer_reset(&r->corrected);
 	if (!r->cells.unsaved.used)
 		return 0;
-	return private_begin(r->db, f) < 0
-		       ? -1
-		       : private_end(r->db, store_shelves(r, f) < 0 ? -1 : changes_store(r, f), f);
+	return private_begin(r->db, f) < 0 ? -1 : private_end(r->db, store_changes(r, f), f);
 }
 
 int row_plan_record(struct register_import *r, const struct row_plan *p, struct fault *f)
 {
+	/* A dry run has not edited the number, so the row would seem to be of another device. */
+	if (p->row->is_renumbered)
+		return 0;
 	/* One request holds a whole row, so that no replacement counts without its correction. */
 	int rc = r->cells.unsaved.used > UNSAVED_MAX
 			 ? register_flush(r, f)
 			 : batch_reserve(r->batch, 2 * ROW_STEPS + ROW_FACTS + 6, f);
 	r->newest = p->row;
-	r->batch->line = p->row->line;
+	r->copies.line = p->row->line;
 	for (unsigned k = 0; rc == 0 && k < sizeof p->links / sizeof *p->links; k++)
 		rc = p->links[k].count ? add_further(r->batch, &p->links[k], p->row->line, f) : 0;
 	if (rc == 0)
-		rc = record_step(r, &p->comeback, p->row->line, f);
+		rc = record_step(r, p, &p->comeback, f);
 	if (rc == 0)
-		rc = record_step(r, &p->naming, p->row->line, f);
+		rc = record_step(r, p, &p->naming, f);
 	for (unsigned k = 0; rc == 0 && k < ROW_STEPS; k++) {
 		for (unsigned i = 0; rc == 0 && k == ROW_DECLARATION && i < ROW_FACTS; i++)
 			rc = p->fact[i].count ? add_further(r->batch, &p->fact[i], p->row->line, f)
 					      : 0;
 		if (rc == 0)
-			rc = record_step(r, &p->step[k], p->row->line, f);
+			rc = record_step(r, p, &p->step[k], f);
 	}
-	r->batch->line = 0;
-	queue_shelf(r, p);
+	p->row->has_new_note = !p->step[ROW_ARRIVAL].is_new && has_new_note(p);
+	p->row->has_new_shelf = !p->step[ROW_ARRIVAL].is_new && has_new_shelf(r, p);
 	changes_queue(r, p);
 	return rc;
 }

@@ -47,8 +47,7 @@ void reject_row(struct list_plan *i, const struct fields *l, const struct fault 
 	if (i->count.bad > ROWS_WAIT_MAX)
 		return;
 	struct bad_row *row = &i->reject.wait[i->count.bad - 1];
-	*row = (struct bad_row){ .line = i->list.line, .why = strdup(why->text),
-				 .why_parts = strdup(why->parts), .row = fields_row(l) };
+	*row = (struct bad_row){ .line = i->list.line, .why = *why, .row = fields_row(l) };
 	/* "HP 5CG8123ABC", or the first value that is there */
 	if (fields_value(l, "imei"))
 		serial = fields_value(l, "imei");
@@ -69,9 +68,14 @@ static unsigned noted(const struct list_plan *i)
 void bad_row_old_hash(const struct list_plan *i, const struct bad_row *row, struct hash *out)
 {
 	char path[PATH_MAX];
-	const char *text = row->row && strcmp(row->row, "{}") ? row->row
+	json_t *cells = row->row ? json_loads(row->row, 0, NULL) : NULL;
+	/* The rows that older versions kept had no notes. */
+	char *plain = json_object_del(cells, FIELD_REMARK) == 0 ? json_dumps(cells, JSON_COMPACT) : NULL;
+	const char *text = plain ? plain : row->row && strcmp(row->row, "{}") ? row->row
 		: realpath(i->request->path, path) ? path : i->request->path;
 	hash_bytes(text, strlen(text), out);
+	json_decref(cells);
+	free(plain);
 }
 
 static int keep(struct list_plan *i, struct waiting *r, const struct bad_row *row)
@@ -82,8 +86,9 @@ static int keep(struct list_plan *i, struct waiting *r, const struct bad_row *ro
 		.file = realpath(i->request->path, path) ? path : (char *)i->request->path,
 		.format = (char *)"list",
 		.what = (char *)row->what,
-		.why = row->why,
-		.why_parts = row->why_parts,
+		.why = (char *)row->why.text,
+		.why_parts = (char *)row->why.parts,
+		.about = row->why.about,
 		.row = row->row,
 		.at_ms = clock_now_ms(),
 	};
@@ -92,7 +97,7 @@ static int keep(struct list_plan *i, struct waiting *r, const struct bad_row *ro
 	 * keeps its key */
 	bad_row_old_hash(i, row, &like.hash);
 	const struct waiting_item *item = waiting_find(r, &like.hash, like.line);
-	if (row->line && !(item && strstr(item->why, row->why)))
+	if (row->line && !(item && strstr(item->why, row->why.text)))
 		like.hash = row->hash;
 	item = waiting_add(r, &like);
 	i->count.waiting += item && item->state == ITEM_WAITS;
@@ -103,8 +108,8 @@ int bad_rows_keep(struct list_plan *i, struct fault *f)
 {
 	struct waiting *r = i->request->review;
 	/* the import of a folder has opened it */
-	int rc = !i->request->name_in_folder && r->lock < 0
-			 ? waiting_open(r, i->request->home, true, f)
+	int rc = !i->request->name_in_folder && !r->home
+			 ? waiting_open(r, i->request->home, f)
 			 : 0;
 	for (unsigned k = 0; rc == 0 && k < noted(i); k++)
 		rc = keep(i, r, &i->reject.wait[k]);
@@ -113,7 +118,7 @@ int bad_rows_keep(struct list_plan *i, struct fault *f)
 		fault_prefix(&all, "%u more rows were rejected. Correct the list and import it "
 				   "again. The first error is",
 			     i->count.bad - ROWS_WAIT_MAX);
-		rc = keep(i, r, &(struct bad_row){ .why = all.text, .why_parts = all.parts });
+		rc = keep(i, r, &(struct bad_row){ .why = all });
 		i->count.waiting += i->count.bad - ROWS_WAIT_MAX - 1;
 	}
 	return rc == 0 ? waiting_save(r, f) : rc;
@@ -121,9 +126,6 @@ int bad_rows_keep(struct list_plan *i, struct fault *f)
 
 void bad_rows_clear(struct list_plan *i)
 {
-	for (unsigned k = 0; k < noted(i); k++) {
-		free(i->reject.wait[k].why);
-		free(i->reject.wait[k].why_parts);
+	for (unsigned k = 0; k < noted(i); k++)
 		free(i->reject.wait[k].row);
-	}
 }

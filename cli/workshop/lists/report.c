@@ -240,7 +240,7 @@ int report_outcome(const struct list_plan *i, struct fault *f)
 	int rc = 0;
 	for (unsigned k = 0; k < i->count.bad && k < ROWS_SHOWN_MAX; k++) {
 		struct fault why;
-		fault_take(&why, FAULT_INPUT, i->reject.wait[k].why, i->reject.wait[k].why_parts);
+		why = i->reject.wait[k].why;
 		reject_show(i, k + 1, i->reject.wait[k].line, &why);
 	}
 	lists_tabulate_outcome(history, i->request->french, table);
@@ -276,7 +276,6 @@ static json_t *recorded_json(const struct list_plan *i)
 			  (json_int_t)i->count.no_sensitivity, "here_already", (json_int_t)i->count.here, "taken_back",
 			  (json_int_t)i->count.back);
 	json_object_set_new(j, "locked", json_integer(i->count.locks));
-	json_object_set(j, "warnings", b->result.warnings);
 	return j;
 }
 
@@ -289,6 +288,8 @@ static void report_people(const struct list_plan *i)
 		observer_explain(_("%s: rows read: %s, can be recorded: %s; nothing was recorded\n"),
 			    plan_name(i), number_text(i->count.good + i->count.bad, french, n[0]),
 			    number_text(i->count.good, french, n[1]));
+		if (b->is_offline)
+			observer_notice(_(MESSAGE_NOT_CHECKED));
 		return;
 	}
 	observer_explain(i->reading.is_register ? _("%s: rows read: %s, events recorded: %s, unchanged: %s\n")
@@ -399,7 +400,7 @@ static json_t *preview_json(const struct list_plan *i)
 		const struct bad_row *row = &i->reject.wait[k];
 		json_array_append_new(refused, json_pack("{s:I, s:o, s:o, s:o}",
 			"line", (json_int_t)list_row_number(&i->list, row->line), "what", json_text(row->what),
-			"why", json_text(row->why), "why_parts", json_text(row->why_parts)));
+			"why", json_text(row->why.text), "why_parts", json_text(row->why.parts)));
 	}
 	/* those of a workbook, for --sheet */
 	for (unsigned k = 0; k < i->list.source.sheets; k++)
@@ -432,6 +433,10 @@ json_t *lists_result(const struct list_plan *i)
 		json_array_append_new(advice, text_json(&text));
 	for (unsigned k = 0; k < i->found.doubts.count; k++)
 		json_array_append_new(doubts, text_json(&i->found.doubts.at[k]));
+	json_object_set_new(j, "warnings", i->batch->queue ? json_incref(i->batch->result.warnings)
+							   : json_array());
+	if (i->request->is_dry_run)
+		json_object_set_new(j, "checked", json_boolean(i->batch->queue && !i->batch->is_offline));
 	json_object_set_new(j, "advice", advice);
 	json_object_set_new(j, "doubts", doubts);
 	json_object_set(j, "questions", i->questions);

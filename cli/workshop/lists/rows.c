@@ -3,53 +3,38 @@
 #include <string.h>
 
 #include "cli/core/actions/actions.h"
-#include "cli/core/output/clock.h"
 #include "cli/core/output/messages.h"
 #include "cli/core/output/progress.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/files/cell.h"
 #include "cli/workshop/lists/internal.h"
-#include "proto/base/array.h"
 #include "proto/base/character.h"
 #include "proto/input/value.h"
 
 /* --- remarks: "Observations" may say anything, so no event has it --- */
 
-/* Takes what the row remarks on its device, shortened to what a note takes. */
-void notes_collect(struct list_plan *i, const struct fields *l)
+/* Adds what the row remarks on its device, shortened to what a note takes. */
+int row_take_remarks(const struct list *l, const struct fields *row, struct fields *out,
+		     struct fault *f)
 {
-	static const char *const names[] = { "serial", "imei", "label", "asset_tag" };
-	struct ident is = { .junk = true };
-	char day[30], titled[2 * TEXT_MAX + 3];
-	for (unsigned k = 0; k < i->list.columns; k++) {
-		const struct column *c = &i->list.column[k];
-		const char *cell = list_text(&i->list, k);
-		if (c->passed != PASSED_NOTE || !*cell)
+	char device[TEXT_MAX + 1], text[REMARK_MAX + 8];
+	for (unsigned k = 0; k < l->columns; k++) {
+		const struct column *c = &l->column[k];
+		const char *cell = c->passed == PASSED_NOTE ? list_text(l, k) : "";
+		if (!*cell || (*c->is.field && (!*c->last || cell_is_unknown(c->last))))
 			continue;
 		/* The value of a field needs its title to be understood: "RAM: 8". */
-		if (*c->is.field && (!*c->last || cell_is_unknown(c->last)))
-			continue;
-		snprintf(titled, sizeof titled, "%s: %s", quote_text(c->title).text, c->last);
-		cell = *c->is.field ? titled : cell_is_ditto(cell) ? c->last : cell;
-		size_t size = strlen(cell), n = 0;
-		/* the identifier by which the device is found again */
-		for (; is.junk && n < sizeof names / sizeof *names; n++) {
-			const char *value = fields_value(l, names[n]);
-			if (value && !cell_is_unknown(value))
-				is = ident_of((Trac__IdentifierKind)word_value(
-					&trac__identifier_kind__descriptor, names[n]), value, "");
-		}
-		size = character_boundary(cell, size > REMARK_MAX ? REMARK_MAX : size);
-		if (is.junk || !size || !text_is_clean(cell, size))
-			continue;
-		ARRAY_MORE(i->notes.at, i->notes.count, i->notes.room);
-		const int64_t now_ms = clock_now_ms();
-		struct remark *one = &i->notes.at[i->notes.count++];
-		civil_format(now_ms, clock_zone(now_ms), day);
-		*one = (struct remark){ .ident = strdup(is.value), .text = strndup(cell, size),
-					.is_imported = true };
-		memcpy(one->day, day, sizeof one->day - 1);
+		if (*c->is.field)
+			snprintf(text, 2 * TEXT_MAX + 3, "%s: %s", quote_text(c->title).text, c->last);
+		else
+			snprintf(text, sizeof text, "%s", cell_is_ditto(cell) ? c->last : cell);
+		const size_t size = character_boundary(text, strnlen(text, REMARK_MAX));
+		text[size] = '\0';
+		if (size && text_is_clean(text, size) && recording_find_device(row, device)
+		    && fields_add(out, FIELD_REMARK, text, f) < 0)
+			return -1;
 	}
+	return 0;
 }
 
 /* --- the rows are recorded; those that trac or tracd refuses are noted --- */
@@ -121,64 +106,50 @@ static int announce_check(const struct list_plan *i, const struct fields *l, str
 					 "number");
 }
 
+static int clean_row(struct list_plan *i, struct fields *l, struct fault *f)
+{
+	if (recording_ignores_serial(l))
+		fields_drop(l, "serial");
+	return known_compare_row(i, l, f) < 0 || keep_disk(l, f) < 0
+	       || known_check_device(i, l, f) < 0 || announce_check(i, l, f) < 0
+	       || recording_keep_maker(l, f) < 0 || keep_storage(l, f) < 0 ? -1 : 0;
+}
+
+/* If all rows have one kind, their cells are the fields of its events. */
+static int add_row(struct list_plan *i, struct fields *l, const struct made_id *id, struct fault *f)
+{
+	struct action a = { FROM_EVENT, .line = i->list.line, .made = *id, .needs_date = true,
+			    .has_assumed_date = !list_column(&i->list, "date") };
+	int rc = list_fixed(&i->list, "kind") ? fields_copy(&a.fields, l, f)
+					      : actions_read_row(i, l, &a, f);
+	const bool implies_success = a.type && form_is_wipe(a.kind) && !fields_value(&a.fields, "result");
+	if (rc == 0 && (implies_success || row_states_wipe(&a.fields)))
+		rc = event_take_noon(&a.fields, f);
+	if (rc == 0)
+		rc = known_add_row(i, &a, f);
+	action_clear(&a);
+	return rc;
+}
+
 /* Records a row, or notes that it is bad. -1: nothing more can be recorded. */
 static int take_row(struct list_plan *i, struct fields *l, struct fault *f)
 {
-	struct defaults d = { .commune = i->commune,
-			      .now_ms = clock_now_ms(),
-			      .date_needed = true,
-			      .needs_details = !list_fixed(&i->list, "kind") };
-	struct fault why = { .code = FAULT_NONE };
 	struct batch *b = i->batch;
 	struct made_id id;
-	struct buffer tried;
-	if (b->queue && batch_reserve(b, 2 * PLANNED_COUNT, f) < 0)
+	struct fault why;
+	if (batch_reserve(b, 2 * ACTION_EVENTS_MAX, f) < 0 || row_make_id(i, l, &id, f) < 0
+	    || row_take_sensitivity(i, l, f) < 0 || row_take_remarks(&i->list, l, l, f) < 0)
 		return -1;
-	const unsigned waiting = b->count;
-	if (row_make_id(i, l, &id, f) < 0 || row_take_sensitivity(i, l, f) < 0)
-		return -1;
-	if (!i->request->is_dry_run)
-		notes_collect(i, l);
-	if (recording_ignores_serial(l))
-		fields_drop(l, "serial");
-	int rc = (i->request->is_dry_run ? given_id_validate(l, &why)
-					 : given_id_resolve(b, l, &d, &why))
-					 < 0
-				 || known_compare_row(i, l, &why) < 0 || keep_disk(l, &why) < 0
-				 || known_check_device(i, l, &why) < 0
-				 || announce_check(i, l, &why) < 0
-				 || recording_keep_maker(l, &why) < 0 || keep_storage(l, &why) < 0
-				 || (row_states_wipe(l) && event_take_noon(l, &why) < 0)
-			 ? -1
-			 : 0;
-	/* A date that is not in the file may be another one at the next import. */
-	if (d.given && !list_column(&i->list, "date"))
-		d.given &= ~(unsigned)(TRAC__GIVEN__GIVEN_DAY | TRAC__GIVEN__GIVEN_TIME);
-	const bool may_be_action = rc == 0 && d.needs_details && fields_value(l, "date");
-	if (rc == 0 && i->request->is_dry_run) {
-		buffer_init(&tried, 2 * ENTRY_SIZE_MAX);
-		rc = fields_event(l, &d, &tried, d.id, &why);
-		buffer_clear(&tried);
-	} else if (rc == 0) {
-		rc = known_add_row(i, l, &d, &id, &why);
-	}
-	if (rc < 0 && may_be_action && why.code == FAULT_INPUT
-	    && !recording_is_complete(i->commune, l)
-	    && (i->request->is_dry_run ? i->request->connect(i->request->context, f) == 0
-				       : b->client.fd >= 0)) {
-		actions_mark_result(&i->list, l);
-		rc = actions_add_row(i, l, &d, &id, &why);
-	}
-	if (rc == 0) {
+	if (clean_row(i, l, &why) == 0 && add_row(i, l, &id, &why) == 0) {
 		i->count.good++;
-		i->count.nameless += i->request->is_dry_run && row_lacks_donor(l);
 		old_rows_see(i, l);
-		return donors_store_row(i, l, f);
+		return donors_note_row(i, l, f);
 	}
 	/* tracd or the connection failed, and not this row */
-	if (!i->request->is_dry_run && (b->client.fd < 0 || b->count != waiting || i->lacks_notes))
-		return fault_take(f, why.code, why.text, why.parts);
-	fault_unprefix(&why, "line %u");
+	if (!b->is_offline && (b->client.fd < 0 || b->result.stopped_at)) {
+		*f = why;
+		return -1;
+	}
 	reject_show(i, i->count.bad + 1, i->list.line, &why);
 	reject_row(i, l, &why);
 	return 0;
@@ -201,6 +172,7 @@ static int read_rows(struct list_plan *i, struct fault *f)
 			const struct fault why = *f;   /* the first reading has told it */
 			rc = (types_has_unknown_word(i) && row_take_type(i, &l, f) < 0)
 					     || lists_take_imeis(&i->list, &l, f) < 0
+					     || row_take_remarks(&i->list, &l, &l, f) < 0
 				     ? -1
 				     : 0;
 			if (rc == 0)
@@ -222,9 +194,10 @@ static int read_rows(struct list_plan *i, struct fault *f)
 /* --- rows that are refused when they are sent --- */
 
 /* Keeps the first ones, in the order of their lines. */
-static bool note_refused(void *ctx, unsigned line, const struct fault *why)
+static bool note_refused(void *ctx, const struct fault *why)
 {
 	struct list_plan *i = ctx;
+	const unsigned line = why->about.line;
 	const unsigned last = ROWS_WAIT_MAX - 1;
 	unsigned at = i->reject.refused < last ? i->reject.refused : last;
 	if (i->reject.refused++ > last && i->reject.late[last].line < line)
@@ -249,7 +222,8 @@ static int take_refused(struct list_plan *i, struct fault *f)
 		if (rc == 0 && i->list.line == i->reject.late[n].line) {
 			row_make_plain(&l);
 			reject_show(i, i->count.bad + 1, i->list.line, &i->reject.late[n].why);
-			rc = lists_take_imeis(&i->list, &l, f) < 0 ? -1 : 0;
+			rc = lists_take_imeis(&i->list, &l, f) < 0 ? -1
+				: row_take_remarks(&i->list, &l, &l, f);
 			if (rc == 0)
 				reject_row(i, &l, &i->reject.late[n++].why);
 		}
@@ -260,41 +234,28 @@ static int take_refused(struct list_plan *i, struct fault *f)
 	return rc;
 }
 
-/* Stores the notes of the rows that were read so far. */
-int notes_store(struct list_plan *i, struct fault *f)
-{
-	if (i->notes.count && remarks_add(i->request->home, i->notes.at, i->notes.count, f) < 0)
-		return -1;
-	remarks_clear(&i->notes);
-	i->notes = (struct remarks){ 0 };
-	return 0;
-}
-
-/* Notes are stored before their events: a row whose note cannot be kept is not recorded. */
-static int prepare_send(void *ctx, struct fault *f)
+static int check_waiting(void *ctx, struct fault *f)
 {
 	struct list_plan *i = ctx;
-	if (!i->reading.announces && !i->reading.corrects && known_check_alike(i, f) < 0)
-		return -1;
-	i->lacks_notes = notes_store(i, f) < 0;
-	return i->lacks_notes ? -1 : 0;
+	return i->reading.announces || i->reading.corrects ? 0 : known_check_alike(i, f);
 }
 
 int rows_record(struct list_plan *i, struct fault *f)
 {
 	struct batch *b = i->batch;
+	const struct batch_listener outer = b->listener;
 	b->listener.refused = note_refused;
-	b->listener.check = prepare_send;
+	b->listener.check = check_waiting;
+	b->listener.acknowledged = donors_see_event;
 	b->listener.ctx = i;
+	b->result.stopped_at = 0;
 	if (i->option.again)
 		b->options.confirmed |= WARNING_BIT(WARNING_ALREADY_HERE);
 	i->known.next = b->result.next;
-	if (!i->request->is_dry_run)
-		old_rows_read(i);
-	int rc = known_announce(i, f) < 0 ? -1 : read_rows(i, f);
-	if (rc == 0)
-		rc = notes_store(i, f);
-	b->listener.refused = NULL;
-	b->listener.check = NULL;
-	return rc < 0 || take_refused(i, f) < 0 ? -1 : record_details(i, f);
+	old_rows_read(i);
+	const int rc = known_announce(i, f) < 0 ? -1 : read_rows(i, f);
+	b->listener = outer;
+	if (donors_store_seen(i, rc < 0 ? &(struct fault){ 0 } : f) < 0 || rc < 0)
+		return -1;
+	return take_refused(i, f) < 0 ? -1 : record_details(i, f);
 }

@@ -459,8 +459,6 @@ static int correct_device(struct list_plan *plan, struct copies *copies, const s
 		if (!may_have_listed_type(plan, line) || !(former >> event_device_type(e) & 1))
 			continue;
 		is_corrected = true;
-		if (plan->request->is_dry_run)
-			break;
 		if (batch_reserve(plan->batch, 2, f) < 0
 		    || batch_cite(plan->batch, line->input, f) < 0
 		    || copies_add(copies, e, &a, f) < 0)
@@ -515,9 +513,8 @@ int types_correct(struct list_plan *plan, struct fault *f)
 	struct copies copies = { .batch = plan->batch };
 	if (!has_answers(plan))
 		return 0;
-	/* A dry run works without tracd. */
-	if (q->connect(q->context, q->is_dry_run ? &(struct fault){ 0 } : f) < 0)
-		return q->is_dry_run ? 0 : -1;
+	if (q->connect(q->context, f) < 0)
+		return -1;
 	random_event_id(clock_now_ms(), copies.edit);
 	int rc = known_announce(plan, f) < 0 ? -1 : list_again(&plan->list, f);
 	for (int got = 1; rc == 0 && got != 0;) {
@@ -530,5 +527,5 @@ int types_correct(struct list_plan *plan, struct fault *f)
 		fields_clear(&row);
 	}
 	plan->count.retyping = 2 * copies.count;
-	return rc < 0 || q->is_dry_run ? rc : batch_send(plan->batch, f);
+	return rc < 0 ? rc : batch_send(plan->batch, f);
 }

@@ -475,7 +475,8 @@ static int send_event(const char *home, Trac__ReceiptIssued *body, char referenc
 	e.body_case = TRAC__EVENT__BODY_RECEIPT_ISSUED;
 	e.receipt_issued = body;
 	*reference = '\0';
-	const bool has_failed = batch_open(&b, home, f) < 0 || batch_add_event(&b, &e, f) < 0
+	Trac__Event *own = batch_open(&b, home, f) < 0 ? NULL : event_copy_checked(&e, f);
+	const bool has_failed = !own || batch_add_event(&b, own, (struct event_context){ 0 }, f) < 0
 				|| batch_send(&b, f) < 0
 				|| given_id_find(&b, hex, reference, f) < 0;
 	batch_close(&b);

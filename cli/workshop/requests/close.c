@@ -55,7 +55,7 @@ int request_serve(const struct action_context *by, const char *who, const char *
 		rc = correction_release_device(by, who, r.device, f);
 	if (rc == 0)
 		rc = correction_set_request(by->home, hand_over, r.code, f);
-	action_clear(&a);
+	selection_clear(&a);
 	return rc;
 }
 

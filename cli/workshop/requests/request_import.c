@@ -203,8 +203,8 @@ static int add_request(struct work *w, const struct row *row, struct fault *f)
 
 /* --- hand-overs --- */
 
-static int make_answers(const struct selection *a, const struct action *k, const struct fields *row,
-			struct fields *out, struct fault *f)
+static int make_answers(const struct selection *a, const struct action_type *k,
+			const struct fields *row, struct fields *out, struct fault *f)
 {
 	static const char *const name[][2] = {
 		{ "person", ANSWER_PERSON },
@@ -233,21 +233,15 @@ static int make_answers(const struct selection *a, const struct action *k, const
 static int record_hand_over(const struct request_import *im, struct selection *a,
 			    const struct fields *row, struct fault *f)
 {
-	struct fields answers = { 0 };
-	struct action_request said = { .action = action_get(ACTION_PASSED_ON),
-				       .answers = &answers,
-				       .worker = im->who };
-	struct buffer sentence;
-	buffer_init(&sentence, FORM_TEXT_MAX);
+	struct action said = { FROM_FORM, action_get(ACTION_PASSED_ON), .selection = a,
+			       .worker = im->who };
 	random_event_id(clock_now_ms(), said.id);
-	int rc = make_answers(a, said.action, row, &answers, f);
+	int rc = make_answers(a, said.type, row, &said.fields, f);
 	if (rc == 0)
-		rc = im->is_dry_run ? action_preview(a, &said, &sentence, f)
-				    : action_record(a, &said, f);
+		rc = selection_submit(&said, im->is_dry_run, f);
 	if (rc < 0 && a->errors.count)
 		fault_set(f, FAULT_INPUT, "%s", a->errors.at->value);
-	buffer_clear(&sentence);
-	fields_clear(&answers);
+	action_clear(&said);
 	return rc < 0 ? -1 : ROW_RECORDED;
 }
 
@@ -291,7 +285,7 @@ static int pass_on(struct work *w, struct fields *row, struct fault *f)
 	int rc = action_select(&a, &w->im->by, &name, 1, f);
 	if (rc == 0 && !a.device->known.candidates && *fields_text(row, "serial")) {
 		name = (char *)fields_text(row, "serial");
-		action_clear(&a);
+		selection_clear(&a);
 		rc = action_select(&a, &w->im->by, &name, 1, f);
 	}
 	const struct form_known *known = rc == 0 ? &a.device->known : NULL;
@@ -306,7 +300,7 @@ static int pass_on(struct work *w, struct fields *row, struct fault *f)
 		rc = fault_set(f, FAULT_INPUT,
 			       "no partner has a device \"%s\". Check its serial number",
 			       quote_text(name).text);
-	action_clear(&a);
+	selection_clear(&a);
 	return rc;
 }
 

@@ -35,7 +35,7 @@ bool fault_is_of_form(const struct fault *f)
 
 bool refusal_send_back(struct visit *v, struct evhttp_request *r, const struct fault *f)
 {
-	struct refusal *last = &v->who->refusal;
+	struct refused_form *last = &v->who->refusal;
 	const char *referrer = find_referrer(v, r), *address = evhttp_request_get_uri(r);
 	const bool is_task = strcmp(v->path, "/task") == 0;
 	const bool is_filter = !v->is_post && strchr(address, '?') && f->code != FAULT_ABSENT;

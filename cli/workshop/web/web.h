@@ -70,7 +70,7 @@ struct landing {
 	int64_t sent_ms;
 };
 
-struct refusal {
+struct refused_form {
 	char form_page[512]; /* the page from which the last form was posted */
 	struct fault fault;  /* The next page shows it, unless it is FAULT_NONE. */
 };
@@ -87,7 +87,7 @@ struct browser {
 	int64_t seen_ms;               /* steady clock */
 	bool has_left;                 /* closed a window, and was not seen since */
 	struct landing landing;
-	struct refusal refusal;
+	struct refused_form refusal;
 };
 
 /* An address that is listened on (door.c). */

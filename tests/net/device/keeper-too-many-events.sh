@@ -4,7 +4,6 @@
 # cost: heavy
 . "$(dirname "$0")/../begin.bash"
 . tests/net/device/network.bash
-confirming repeated
 network alpha beta
 arrive alpha 5CG8001AAA 01
 wipe alpha 5CG8001AAA 02 failure
@@ -13,8 +12,7 @@ arrive alpha 5CG8002AAA 01
 arrive beta 5CG8003AAA 01
 settle
 flood() {
-	jq -nc "range($1) | {kind: \"audited\", serial: \"5CG8001AAA\", maker: \"HP\",
-		decision: \"reuse\", date: \"2026-03-03\"}" | trac alpha record --quiet -
+	tests/lib/flood.py "$WORK/alpha" 5CG8001AAA 2026-03-03 "$1"
 	settle
 }
 check() {

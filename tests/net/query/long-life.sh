@@ -4,7 +4,6 @@
 # area: query
 # cost: heavy
 . "$(dirname "$0")/../begin.bash"
-confirming not_arrived repeated
 
 EVENTS=4000
 
@@ -13,15 +12,7 @@ make_node workshop alpha
 start alpha
 
 say "one device, $EVENTS events"
-{
-	printf 'kind,date,serial,maker,commune,decision\n'
-	for ((i = 0; i < EVENTS; i++)); do
-		printf 'audited,2025-03-04T%02d:%02d:%02d+01:00,PF0SLONG1,HP,31254,reuse\n' \
-			$((i / 3600)) $((i / 60 % 60)) $((i % 60))
-	done
-} >"$WORK/rows.csv"
-trac alpha import --quiet "$WORK/rows.csv" >"$WORK/out" 2>&1 ||
-	fail "the import: $(tail -n 3 "$WORK/out")"
+tests/lib/flood.py "$WORK/alpha" PF0SLONG1 2025-03-04 "$EVENTS"
 
 say "it answers while it folds, here and at the authority"
 for _ in 1 2 3 4 5; do

@@ -1,4 +1,4 @@
-/* Tests of the review list: stored, found again, pruned, locked. */
+/* Tests of the review list: stored, found again, pruned, changed by two people. */
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -28,10 +28,10 @@ static int tear_down(void **state)
 	return 0;
 }
 
-static void open_list(struct waiting *r, bool write)
+static void open_list(struct waiting *r)
 {
 	struct fault f;
-	if (waiting_open(r, home, write, &f) < 0)
+	if (waiting_open(r, home, &f) < 0)
 		fail_msg("%s", f.text);
 }
 
@@ -51,7 +51,7 @@ static void test_kept(void **state)
 	struct fault f;
 	struct hash h = { { 1 } };
 	(void)state;
-	open_list(&r, true);
+	open_list(&r);
 	assert_int_equal(add(&r, 1, 0)->number, 1);
 	assert_int_equal(add(&r, 1, 7)->number, 2);
 	assert_int_equal(add(&r, 1, 0)->number, 1);
@@ -61,7 +61,7 @@ static void test_kept(void **state)
 	assert_int_equal(waiting_save(&r, &f), 0);
 	waiting_close(&r);
 
-	open_list(&r, false);
+	open_list(&r);
 	assert_int_equal(r.count, 2);
 	assert_int_equal(waiting_count(&r), 1);
 	assert_string_equal(waiting_find(&r, &h, 7)->reason, "duplicate");
@@ -76,7 +76,7 @@ static void test_decided(void **state)
 	struct waiting r;
 	struct hash h = { { 1 } };
 	(void)state;
-	open_list(&r, true);
+	open_list(&r);
 	add(&r, 1, 0);
 	waiting_done(&r, &h, 0);
 	assert_int_equal(add(&r, 1, 0)->state, ITEM_ACCEPTED);
@@ -84,20 +84,32 @@ static void test_decided(void **state)
 	waiting_close(&r);
 }
 
-static void test_one_at_a_time(void **state)
+/* Both have read the list before either has saved it. */
+static void test_two_people(void **state)
 {
 	struct waiting a, b;
 	struct fault f;
 	(void)state;
-	open_list(&a, true);
-	assert_int_equal(waiting_open(&b, home, true, &f), -1);
-	assert_int_equal(f.code, FAULT_BUSY);
-	waiting_close(&b);
-	open_list(&b, false);      /* reading is always allowed */
-	waiting_close(&b);
+	open_list(&a);
+	add(&a, 1, 0);
+	assert_int_equal(waiting_save(&a, &f), 0);
+	open_list(&b);
+	waiting_dismiss(&a.item[0], "duplicate");
+	add(&a, 2, 0);
+	add(&b, 1, 0);
+	add(&b, 2, 0);
+	add(&b, 3, 0);
+	assert_int_equal(waiting_save(&a, &f), 0);
+	assert_int_equal(waiting_check_unchanged(&b, &b.item[0], &f), -1);
+	assert_int_equal(waiting_save(&b, &f), 0);
 	waiting_close(&a);
-	open_list(&b, true);
 	waiting_close(&b);
+
+	open_list(&a);
+	assert_int_equal(a.count, 3);
+	assert_int_equal(a.item[0].state, ITEM_DISMISSED);
+	assert_int_equal(waiting_count(&a), 2);
+	waiting_close(&a);
 }
 
 /* Only the newest decided items are kept. Open items have no limit. */
@@ -107,7 +119,7 @@ static void test_pruned(void **state)
 	struct waiting r;
 	struct fault f;
 	(void)state;
-	open_list(&r, true);
+	open_list(&r);
 	for (uint32_t i = 1; i <= open + WAITING_DECIDED_KEPT + 1; i++) {
 		struct waiting_item *item = add(&r, i, 0);
 		assert_non_null(item);
@@ -116,7 +128,7 @@ static void test_pruned(void **state)
 	}
 	assert_int_equal(waiting_save(&r, &f), 0);
 	waiting_close(&r);
-	open_list(&r, false);
+	open_list(&r);
 	assert_int_equal(waiting_count(&r), open);
 	assert_int_equal(r.count, open + WAITING_DECIDED_KEPT);
 	assert_null(waiting_number(&r, open + 1));
@@ -133,11 +145,11 @@ static void test_any_name(void **state)
 		.what = (char *)"", .why = (char *)"cut \xc3", .at_ms = 1,
 	};
 	(void)state;
-	open_list(&r, true);
+	open_list(&r);
 	assert_non_null(waiting_add(&r, &like));
 	assert_int_equal(waiting_save(&r, &f), 0);
 	waiting_close(&r);
-	open_list(&r, false);
+	open_list(&r);
 	assert_string_equal(r.item[0].file, "/bench/??[2J.log");
 	waiting_close(&r);
 }
@@ -172,7 +184,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_kept, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_decided, set_up, tear_down),
-		cmocka_unit_test_setup_teardown(test_one_at_a_time, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(test_two_people, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_pruned, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(test_any_name, set_up, tear_down),
 		cmocka_unit_test(test_told_apart),

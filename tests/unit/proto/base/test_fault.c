@@ -188,15 +188,14 @@ static void code_asks_for_the_template_and_its_arguments(void **state)
 	assert_true(fault_is(&f, several));
 	assert_false(fault_is(&f, "line %u"));
 	assert_false(fault_is(&f, "the %1s"));
-	assert_true(fault_field(&f, out, sizeof out));
-	assert_string_equal(out, "serial");
+	assert_string_equal(f.about.field, "serial");
 	assert_true(fault_argument(&f, 2, out, sizeof out));
 	assert_string_equal(out, "A1, B2");
 	assert_false(fault_argument(&f, 4, out, sizeof out));
 	assert_false(fault_argument(&f, 2, out, 6));
 	/* what somebody typed is no field */
 	fault_set(&f, FAULT_INPUT, "\"%s\" is unknown", "serial");
-	assert_false(fault_field(&f, out, sizeof out));
+	assert_string_equal(f.about.field, "");
 }
 
 int main(void)

@@ -26,6 +26,7 @@ static const char without_names[] =
 	" tray_items.place placements.event placements.due placements.correction notes.day"
 	" donors.number saved_answers.topic saved_answers.key person.code review_items.state"
 	" review_items.sha256 review_items.kept review_items.format review_items.event"
+	" review_items.codes"
 	" inbox_reports.bench inbox_reports.format inbox_reports.sha256"
 	/* No program can find a name in a picture; doc/privacy.md says so. */
 	" photos.* ";
