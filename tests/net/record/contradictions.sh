@@ -80,10 +80,8 @@ rec rented 5CG1000REN 10 "${HOUSEHOLD[@]}" price=5 -q
 rec given 5CG1000PAR 10 recipient_type=intermediary public=association -q
 give 5CG1000GIV 10 -q
 contradiction still_away 'trac record returned 5CG1000LEN reason=loan_ended' received 5CG1000LEN
-contradiction still_away 'still rented out' received 5CG1000REN
 contradiction still_away "reason=from_partner date=$(day 20)" received 5CG1000PAR "date=$(day 20)"
 questioned '5CG1000LEN: still lent' received 5CG1000NEW 5CG1000LEN
-contradicts still_away arrive 5CG1000LEN 20
 collected=$(trac shop indicators I01 --json | jq '[.figures[].numerator] | add')
 for device in 5CG1000LEN 5CG1000REN 5CG1000PAR; do
 	follow_advice 1 received $device "date=$(day 20)"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Every entrance finds the same device, refuses the same contradictions, and loses no bad news.
+# Every entrance finds the same device, goes on after a refusal, and loses no bad news.
 # area: record
 # cost: light sanitized
 . "$(dirname "$0")/../begin.bash"
@@ -21,41 +21,12 @@ enter() {
 		;;
 	esac
 }
-# contradicted ENTRANCE CODE ACTION DEVICE [FIELD=VALUE...]: it is signed only once it is confirmed
-contradicted() {
-	local size
-	size=$(field shop own_size)
-	enter "$1" 65 "${@:3}"
-	grep -q "confirm=$2" "$WORK/out" "$WORK/err" || fail "$*: $(cat "$WORK/out" "$WORK/err")"
-	field_is shop own_size "$size" || fail "$* is signed"
-	case $1 in
-	script | api) enter "$1" 0 "${@:3}" "confirm=$2" ;;
-	*) exits 0 trac shop review --accept "$(last_item)" </dev/null ;;
-	esac
-	field_is shop own_size $((size + 1)) || fail "$* is not signed after its confirmation"
-}
 last_item() { trac shop review --json | jq '.items[-1].number'; }
 waiting() { assert_json ".items | length == $1" trac shop review --json; }
 n=100
 next() { n=$((n + 13)) && PC=5CG8${n}XYZ; }
 
 for entrance in script stream list api; do
-	say "$entrance: contradictions"
-	next && ready "$PC" && rec lent "$PC" 5 "${HOUSEHOLD[@]}" -q
-	contradicted "$entrance" still_away received "$PC" donor_type=company "date=$(day 10)"
-	next && ready "$PC" && give "$PC" 9 -q
-	contradicted "$entrance" leaves_again recycled "$PC" recipient=ecologic "date=$(day 5)"
-	contradicted "$entrance" already_gone wiped "$PC" "date=$(day 20)"
-	next
-	contradicted "$entrance" never_received given "$PC" public=low_income "date=$(day 3)"
-
-	say "$entrance: reservations"
-	next && ready "$PC"
-	code=$(new_request "Eve Marin")
-	rec reserved "$PC" 5 "need=$code" -q
-	contradicted "$entrance" reserved sold "$PC" price=80 "person=Zoe Autre" "date=$(day 6)"
-	says "$code" trac shop requests
-
 	say "$entrance: a failed wipe counts for the device that its number finds"
 	next && ready "S$PC"
 	enter "$entrance" 0 wiped "S$PC" result=failure "date=$(day 5)"

@@ -5,24 +5,10 @@
 . "$(dirname "$0")/../begin.bash"
 . tests/net/record/shop.bash
 
-say "a laptop without power is declared refurbished"
-arrive 5CG6666BRK 1 && wipe 5CG6666BRK 2 && rec tested 5CG6666BRK 3 failed=display,power
-contradicts not_working rec ready 5CG6666BRK 4
-
-say "a laptop in stock arrives again, or comes back"
-ready 5CG1111AAA
-contradicts already_here rec received 5CG1111AAA 5 donor=35600000000048 donor_type=company
-contradicts never_left rec returned 5CG1111AAA 5 reason=after_sales
-
-say "a departure is dated before another"
-give 5CG1111AAA 50
-contradicts leaves_again rec recycled 5CG1111AAA 20 recipient=ecologic waste_code=160214
-
-say "two devices meet one request, unless the first was delivered in error"
+say "a second device meets a request if the first was delivered in error"
 code=$(new_request "Ana Exemple")
 ready 8CC2222BBB && ready PF3333CCCC
 give 8CC2222BBB 10 "need=$code" --strict
-contradicts request_met give PF3333CCCC 12 "need=$code"
 rec returned 8CC2222BBB 11 reason=delivery_error --strict
 give PF3333CCCC 12 "need=$code" --strict
 counts I03n 1

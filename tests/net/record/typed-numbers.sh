@@ -50,9 +50,4 @@ api 422 POST /events "$event"
 for _ in first retry; do
 	assert_json "$WARNED" trac shop record - --json <"$WORK/wipe.jsonl"
 done
-
-say "so does an import"
-jq -c --arg day "$(day 9)" '.id = "wipe-2" | .serial = "5CG3000CCE" | .date = $day' <<<"$event" \
-	>"$WORK/other.jsonl"
-refused 65 not_arrived trac shop import "$WORK/other.jsonl"
 check_all

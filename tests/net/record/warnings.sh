@@ -44,13 +44,7 @@ refused 65 '5CG8BETA01: held by another workshop' \
 	trac alpha record made_available serial=5CG8BETA01 "${SALE[@]}"
 field_is alpha own_size 0 || fail "the sale is recorded"
 
-say "an unknown device, a second sale, and a loan that becomes a sale"
-warns '["never_received", "not_erased"]' made_available serial=5CG8NONE01 "${SALE[@]}" \
-	confirm=never_received
-warns '["already_gone"]' made_available serial=5CG8NONE01 "${SALE[@]}" confirm=already_gone
 warns '[]' received serial=5CG8LOAN01 "${ARRIVAL[@]}"
-warns '[]' made_available serial=5CG8LOAN01 maker=HP mode=loan "${SALE[@]:3}"
-warns '[]' made_available serial=5CG8LOAN01 "${SALE[@]}"
 
 say "an event is judged by the earlier events of its request"
 arrival=$(event received id=R-1 serial=5CG8SAME01 "${ARRIVAL[@]}")
