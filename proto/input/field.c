@@ -216,7 +216,13 @@ int field_typed(const struct kind *k, const char *typed, char out[FIELD_NAME_SIZ
 {
 	char outer[FIELD_NAME_SIZE], inner[FIELD_NAME_SIZE];
 	const size_t size = strcspn(typed, ".");
-	assert(strlen(typed) < FIELD_NAME_SIZE);
+	const struct span key = { (const uint8_t *)typed, strlen(typed) };
+	assert(key.size < FIELD_NAME_SIZE);
+	/* Each row of a list has the same names, and most stay as they are. */
+	if (k && is_known_good(kind_body_type(k), key)) {
+		memcpy(out, typed, key.size + 1);
+		return 0;
+	}
 	snprintf(outer, sizeof outer, "%.*s", (int)size, typed);
 	snprintf(inner, sizeof inner, "%s", typed[size] ? typed + size + 1 : "");
 	if (read_part(k, NULL, *inner, outer, f) < 0 ||
@@ -224,5 +230,7 @@ int field_typed(const struct kind *k, const char *typed, char out[FIELD_NAME_SIZ
 		return -1;
 	if (snprintf(out, FIELD_NAME_SIZE, "%s%s%s", outer, *inner ? "." : "", inner) >= FIELD_NAME_SIZE)
 		snprintf(out, FIELD_NAME_SIZE, "%s", typed);
+	if (k && !strcmp(out, typed))
+		now_known_good(kind_body_type(k), key);
 	return 0;
 }

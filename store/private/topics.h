@@ -35,7 +35,8 @@ void recent_clear(struct recent *r);
 void recent_seek(struct recent *r, uint64_t next);
 /* Notes an event as its client has sent it. `keys` is what event_keys_write() makes of it. */
 void recent_add(struct recent *r, uint64_t index, const Trac__Event *e, struct span keys);
-/* Returns true if an entry from that index on may have one of the topics, or any if none is listed. */
+/* Returns true if an entry from that index on may have one of the topics. An empty list stands
+ * for all topics. */
 bool recent_has_topic(const struct recent *r, uint64_t from, const uint64_t *topic, size_t count);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "cli/core/actions/internal.h"
 #include "cli/core/output/text.h"
+#include "proto/base/known_good.h"
 #include "proto/base/near.h"
 #include "proto/event/check.h"
 #include "proto/event/reflect.h"
@@ -23,7 +24,8 @@ bool synonym_next(const char **list, char out[FIELD_NAME_SIZE])
 	return true;
 }
 
-struct synonym synonym_find(const char *class, const char *scope, const char *word)
+/* Returns the number of the row, or -1. */
+static int find_row(const char *class, const char *scope, const char *word)
 {
 	char one[FIELD_NAME_SIZE];
 	for (unsigned i = 0; i < data_synonyms.count; i++) {
@@ -34,11 +36,26 @@ struct synonym synonym_find(const char *class, const char *scope, const char *wo
 			continue;
 		while (synonym_next(&words, one)) {
 			if (word_is(word, one))
-				return (struct synonym){ row.cell[CELL_MEANING],
-							 row.cell[CELL_IMPLIED] };
+				return (int)i;
 		}
 	}
-	return (struct synonym){ "", "" };
+	return -1;
+}
+
+struct synonym synonym_find(const char *class, const char *scope, const char *word)
+{
+	char text[4 * FIELD_NAME_SIZE];
+	int at;
+	snprintf(text, sizeof text, "%s %s %s", class, scope ? scope : "*", word);
+	const struct span key = { (const uint8_t *)text, strlen(text) };
+	if (!known_answer(&data_synonyms, key, &at)) {
+		at = find_row(class, scope, word);
+		now_known_answer(&data_synonyms, key, at);
+	}
+	if (at < 0)
+		return (struct synonym){ "", "" };
+	const struct data_row row = data_row(&data_synonyms, (unsigned)at);
+	return (struct synonym){ row.cell[CELL_MEANING], row.cell[CELL_IMPLIED] };
 }
 
 const char *synonym_value(const ProtobufCEnumDescriptor *e, const char *word)

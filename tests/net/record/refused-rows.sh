@@ -30,11 +30,13 @@ PYTHONPATH=tests/world python3 -B - "$WORK/reports" "$(day 8)" <<-'END'
 	    disk = model.Disk('WD' + serial, 'WD' + serial, 'hdd')
 	    run = model.Run(model.Computer(serial, True, [disk]), {disk: 'good'})
 	    end = datetime.datetime.fromisoformat(sys.argv[2] + 'T15:00')
-	    pathlib.Path(sys.argv[1], serial + '.log').write_text(tools.nwipe_log(run, 'nwipe 0.40', end))
+	    log = tools.nwipe_log(run, 'nwipe 0.40', end)
+	    pathlib.Path(sys.argv[1], serial + '.log').write_text(log)
 END
 stored() { field shop own_size && find "$WORK/shop/attachments" -type f 2>/dev/null | sort; }
 before=$(stored)
-assert_json '.checked and .waiting == 1' trac shop import "$WORK/reports" --own-disks --dry-run --json
+assert_json '.checked and .waiting == 1' \
+	trac shop import "$WORK/reports" --own-disks --dry-run --json
 [ "$(stored)" = "$before" ] || fail "the dry run has stored something: $(stored)"
 waiting 0
 exits 65 trac shop import "$WORK/reports" --own-disks </dev/null
@@ -46,7 +48,7 @@ costs() {
 	jq -cn --arg day "$(day 9)" --arg device "$2" "range(1; $1 + 1) | {kind: \"cost_recorded\",
 		serial: \$device, date: \$day, item: \"part\", amount_cents: (. * 100), tax_included: true}"
 }
-# enter ENTRANCE COUNT DEVICE STATUS
+# enter ENTRANCE COUNT DEVICE STATUS: a file of JSON lines that is refused waits in review
 enter() {
 	costs "$2" "$3" >"$WORK/costs.jsonl"
 	jq -rs '(.[0] | keys_unsorted), (.[] | [.[]]) | @csv' "$WORK/costs.jsonl" >"$WORK/costs.csv"
@@ -54,7 +56,7 @@ enter() {
 	stream) exits "$4" trac shop record - <"$WORK/costs.jsonl" ;;
 	api) api $(($4 ? 422 : 200)) POST /events "$(jq -s . "$WORK/costs.jsonl")" ;;
 	csv) exits "$4" trac shop import "$WORK/costs.csv" </dev/null ;;
-	jsonl) exits $(($4 ? 65 : 0)) trac shop import "$WORK/costs.jsonl" </dev/null ;; # The file waits.
+	jsonl) exits $(($4 ? 65 : 0)) trac shop import "$WORK/costs.jsonl" </dev/null ;;
 	esac
 }
 for entrance in stream api csv jsonl; do
