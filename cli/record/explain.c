@@ -234,7 +234,8 @@ static void print_title(struct context *c, const struct kind *k)
 }
 
 /* The level of a wipe, and the other details, are needed only in strict mode. */
-static bool is_needed(const struct kind *k, const struct action_type *action, const struct field_rule *r)
+static bool is_needed(const struct kind *k, const struct action_type *action,
+		      const struct field_rule *r)
 {
 	return r->required && !r->is_detail && !action_implies(k, action, r->name);
 }

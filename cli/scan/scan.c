@@ -296,7 +296,8 @@ static int add_pending(struct scan *b, bool is_act, struct fault *f)
 	for (unsigned i = 0; i < s->pending_count; i++)
 		batch_expect_fields(&b->batch, &s->pending[i]);
 	for (unsigned i = 0; rc == 0 && i < removals + s->pending_count; i++) {
-		const struct fields *answers = i < removals ? &s->form.removal : &s->pending[i - removals];
+		const struct fields *answers = i < removals ? &s->form.removal
+							    : &s->pending[i - removals];
 		struct action a = action_from_dialogue(answers, is_act ? 0 : i + 1);
 		a.continues = is_act && i > 0;
 		a.knows_old_disk = is_act;

@@ -72,7 +72,7 @@ enum fault_cause {
 struct refusal {
 	unsigned line;                /* of the refused action in its input, or 0 */
 	char field[FAULT_FIELD_SIZE]; /* by default, the first name that the message marks; or "" */
-	uint64_t codes;               /* the rules that refuse the action, as bits of enum warning */
+	uint64_t codes;               /* the rules that refuse it: bits of enum warning */
 	unsigned causes;              /* bits of enum fault_cause */
 };
 

@@ -125,8 +125,8 @@ static int refuse_field(const struct draft *d, const char *name, struct fault *f
 	char known[300] = "", near[FIELD_NAME_SIZE];
 	size_t used = 0;
 	if (field_near(d->kind, name, near)) {
-		fault_set(f, FAULT_INPUT, draft_mistyped_field, d->kind->name, quote_text(name).text,
-			  near, d->kind->name);
+		fault_set(f, FAULT_INPUT, draft_mistyped_field, d->kind->name,
+			  quote_text(name).text, near, d->kind->name);
 		return fault_set_field(f, name);
 	}
 	for (const struct field_rule *r = d->kind->field; r->name; r++) {

@@ -13,7 +13,8 @@ struct review_row {
 	int64_t line, ms;
 	const char *file, *format, *what, *why;
 	const char *what_parts, *why_parts, *likely, *reason, *event, *row_json; /* may be NULL */
-	/* The data of the reason (struct refusal). `codes` has their names, with commas between them. */
+	/* The data of the reason (struct refusal). `codes` has their names, with commas between
+	 * them. */
 	const char *codes, *field;
 	int64_t causes;
 };
@@ -28,8 +29,8 @@ int review_items_have_state(struct private_db *db, int64_t number, const char *s
 			    struct fault *f);
 /* Adds the item, unless one has its number, or its hash and line. */
 int review_items_add(struct private_db *db, const struct review_row *row, struct fault *f);
-/* Stores the decision about an item, and its reason if that is new. Unless the item is accepted, this
- * changes nothing if it no longer has the former state. A stored row stays, or is deleted. */
+/* Stores the decision about an item, and its reason if that is new. Unless the item is accepted,
+ * this changes nothing if it no longer has the former state. A stored row stays, or is deleted. */
 int review_items_update(struct private_db *db, const struct review_row *row, const char *former,
 			bool has_new_reason, struct fault *f);
 /* Deletes accepted and dismissed items, except the `keep` with the highest numbers. */

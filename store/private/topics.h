@@ -1,7 +1,7 @@
 /*
- * A topic is the hash of something on which the verdict about a new event can depend: an identifier,
- * an event, a lot, or a request for equipment. A client lists the topics that it has read, and tracd
- * compares them with those of the entries that were added since.
+ * A topic is the hash of something on which the verdict about a new event can depend: an
+ * identifier, an event, a lot, or a request for equipment. A client lists the topics that it has
+ * read, and tracd compares them with those of the entries that were added since.
  */
 #ifndef TRAC_PRIVATE_TOPICS_H
 #define TRAC_PRIVATE_TOPICS_H

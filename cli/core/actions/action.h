@@ -1,12 +1,13 @@
 /*
  * Every entrance fills a struct action, and passes it to batch_add_action(): a command, a stream,
  * the API, a list, a report, a form and the dialogue. That function completes the action from the
- * history of its devices, builds its events, and adds them to a batch, which judges them. The private
- * data of an action travel with it, and tracd records it whole or not at all.
+ * history of its devices, builds its events, and adds them to a batch, which judges them. The
+ * private data of an action travel with it, and tracd records it whole or not at all.
  *
  * A statement is an action in the words of a person or a program: "wiped 5CG8123ABC failed", or the
- * same as a JSON object or a row. Reading it resolves synonyms, and performs no I/O. A kind of event
- * with all its fields, and without a plain device, is literal: the history adds nothing to it.
+ * same as a JSON object or a row. Reading it resolves synonyms, and performs no I/O. A kind of
+ * event with all its fields, and without a plain device, is literal: the history adds nothing to
+ * it.
  */
 #ifndef TRAC_ACTIONS_ACTION_H
 #define TRAC_ACTIONS_ACTION_H

@@ -134,7 +134,8 @@ struct entered_donor {
 	const char *key; /* its number or its code, or "" */
 	bool is_new;     /* This action has created the donor's entry in the address book. */
 };
-/* Puts the donor into each planned event that names none, and if necessary into the address book. */
+/* Puts the donor into each planned event that names none, and if necessary into the address
+ * book. */
 int donor_enter(struct entered_donor *d, const struct action *q, struct batch *b, struct fault *f);
 /* Stores the donor's details in the address book, or removes a new entry after a refusal. */
 void donor_settle(const struct entered_donor *d, const struct selection *a, struct batch *b,

@@ -1,4 +1,5 @@
-/* Derives the private data of an action: its placement, its notes and the commune of a household. */
+/* Derives the private data of an action: its placement, its notes and the commune of a
+ * household. */
 #include <stdio.h>
 #include <string.h>
 

@@ -22,7 +22,9 @@ int same_add(struct batch *b, const struct ident *a, const struct ident *other, 
 						  "every event needs. In tracd.conf, set commune "
 						  "to the INSEE code of the workshop's "
 						  "municipality");
-	const int rc = identity_add_link(&link.fields, a, other, one, f) < 0 ? -1 : batch_add_action(b, &link, f);
+	const int rc = identity_add_link(&link.fields, a, other, one, f) < 0
+			       ? -1
+			       : batch_add_action(b, &link, f);
 	action_clear(&link);
 	return rc;
 }

@@ -98,7 +98,9 @@ int device_remark_add(const char *home, const struct view *v, const char *text, 
 	if (remark_check(text, f) < 0)
 		return -1;
 	struct private_db *db = private_open(home, PRIVATE_WRITE, f);
-	const int rc = db ? notes_add(db, &(struct note_row){ 0, day, one->ident[at].value, text }, f) : -1;
+	const int rc = db ? notes_add(db, &(struct note_row){ 0, day, one->ident[at].value, text },
+				      f)
+			  : -1;
 	private_close(db);
 	return rc;
 }

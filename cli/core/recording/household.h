@@ -12,7 +12,8 @@ void household_id(const struct kind *k, uint8_t id[EVENT_ID_SIZE]);
 /* Hides the time of day and the place in an event, if it is about a household. The event then
  * borrows from the batch. */
 int household_hide(struct batch *b, Trac__Event *e, struct fault *f);
-/* Returns the time of recording for the next event, which must follow a hidden one of its device. */
+/* Returns the time of recording for the next event, which must follow a hidden one of its
+ * device. */
 int64_t household_next_ms(struct batch *b, const struct fields *l, int64_t now_ms);
 /* Returns the first identifier among the fields, or NULL. */
 const char *household_device(const struct fields *l);

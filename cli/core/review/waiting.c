@@ -171,7 +171,8 @@ int waiting_open(struct waiting *r, const char *home, struct fault *f)
 int waiting_check_unchanged(const struct waiting *r, const struct waiting_item *i, struct fault *f)
 {
 	struct private_db *db = private_open(r->home, PRIVATE_READ, f);
-	const int is_same = db ? review_items_have_state(db, i->number, state_name[i->stored_state], f) : -1;
+	const int is_same =
+		db ? review_items_have_state(db, i->number, state_name[i->stored_state], f) : -1;
 	private_close(db);
 	if (is_same != 0)
 		return is_same < 0 ? -1 : 0;
@@ -184,7 +185,8 @@ static bool has_changed(const struct waiting_item *i)
 	return i->has_new_reason || i->has_new_event;
 }
 
-static int store_item(struct private_db *db, const struct waiting_item *i, bool is_new, struct fault *f)
+static int store_item(struct private_db *db, const struct waiting_item *i, bool is_new,
+		      struct fault *f)
 {
 	const struct hash none = { .b = { 0 } };   /* a row of a list has no copy */
 	struct buffer codes = { .max = FAULT_PARTS_MAX };

@@ -28,7 +28,8 @@ static int do_act(struct visit *v, struct selection *a, const uint32_t *mark,
 		  struct fields *answers, struct fault *f)
 {
 	const bool is_tray = *visit_arg(v, "tray");
-	struct action said = { FROM_FORM, action_named(visit_arg(v, "act")), *answers, .selection = a, .worker = visit_who(v) };
+	struct action said = { FROM_FORM, action_named(visit_arg(v, "act")), *answers,
+			       .selection = a, .worker = visit_who(v) };
 	bool is_other = false;
 	if (!said.type || hex_read(said.id, EVENT_ID_SIZE, visit_arg(v, "id")) < 0 || !a->count)
 		return fault_set(f, FAULT_INPUT, "this form is incomplete: reload the page");

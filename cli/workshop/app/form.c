@@ -47,7 +47,8 @@ int form_answers(const struct visit *v, struct fields *out, struct fault *f)
 	return rc;
 }
 
-void act_begin(struct visit *v, const struct selection *a, const struct action_type *k, const char *more)
+void act_begin(struct visit *v, const struct selection *a, const struct action_type *k,
+	       const char *more)
 {
 	char id[2 * EVENT_ID_SIZE + 1], text[TEXT_MAX + 12];
 	uint8_t raw[EVENT_ID_SIZE];

@@ -177,7 +177,8 @@ int import_flush(struct import *i, struct fault *f)
 
 uint64_t import_count_new(const struct import *i)
 {
-	return i->batch.result.recorded + i->batch.result.would_record + (i->group ? i->group->new_events : 0);
+	return i->batch.result.recorded + i->batch.result.would_record
+	       + (i->group ? i->group->new_events : 0);
 }
 
 json_t *import_entries(const struct import *i)

@@ -63,7 +63,8 @@ static int check_amounts(struct reading *r, const struct fields *l, unsigned lin
 static int take_event(struct reading *r, const char *text, size_t size, unsigned line,
 		      struct fault *f)
 {
-	struct action a = { FROM_EVENT, .line = line, .is_copy = r->linked != NULL, .needs_date = true };
+	struct action a = { FROM_EVENT, .line = line, .is_copy = r->linked != NULL,
+			    .needs_date = true };
 	struct batch *b = &r->i->batch;
 	const unsigned waiting = b->count;
 	struct fault bad = { 0 };

@@ -166,8 +166,10 @@ int import_list_among(struct import *import, struct import_file *file, struct fa
 	file->rows = (unsigned)s.rows;
 	if (rc == 0) {
 		/* all of its rows are recorded or noted */
-		file->state = s.waiting || (import->dry && s.rejected) ? FILE_WAITS : file->recorded ? FILE_RECORDED
-			: file->known || !s.rejected ? FILE_KNOWN : FILE_SETTLED;
+		file->state = s.waiting || (import->dry && s.rejected) ? FILE_WAITS
+			      : file->recorded                         ? FILE_RECORDED
+			      : file->known || !s.rejected             ? FILE_KNOWN
+								       : FILE_SETTLED;
 		file->fault = *s.first;
 		if (s.rejected > 1)
 			fault_prefix(&file->fault, "the file has %u invalid lines. The first error "

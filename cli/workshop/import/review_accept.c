@@ -103,7 +103,8 @@ static int send_action(struct acceptance *a, const struct fields *row,
 	int rc = fields_copy(&own, row, f);
 	if (!was_valid)
 		fields_mark_empty(&own, "result");
-	if (rc == 0 && word && (was_valid || !kind_by_name(word) || fields_value(row, STATED_DEVICE)))
+	if (rc == 0 && word
+	    && (was_valid || !kind_by_name(word) || fields_value(row, STATED_DEVICE)))
 		rc = action_read_fields(&action, &own, f);
 	else if (rc == 0)
 		rc = fields_copy(&action.fields, row, f);
@@ -665,7 +666,8 @@ static int accept_one(struct acceptance *a, struct waiting_item *item,
 	if (rc < 0)
 		return -1;
 	do
-		rc = waiting_check_unchanged(&a->i->review, item, f) < 0 ? -1 : record_item(a, date, f);
+		rc = waiting_check_unchanged(&a->i->review, item, f) < 0 ? -1
+									 : record_item(a, date, f);
 	while (rc < 0 && (ask_confirmation(a, f) || review_ask_again(a, review_kind(item), f)));
 	if (rc < 0)
 		return -1;

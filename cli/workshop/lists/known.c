@@ -151,7 +151,8 @@ static bool may_be_other_device(const struct life *life, const struct fields *l)
 	const char *serial = fields_value(l, "serial");
 	if (!serial)
 		return false;
-	const struct ident row = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial, fields_text(l, "maker"));
+	const struct ident row = ident_of(TRAC__IDENTIFIER_KIND__SERIAL, serial,
+					  fields_text(l, "maker"));
 	const struct ident *own = life_serial(life, row.value, NULL);
 	const struct ident *replaced = life_mistyped_serial(life);
 	return (replaced && ident_is(replaced, serial))
@@ -687,7 +688,8 @@ int known_check_alike(void *ctx, struct fault *f)
 	struct named named[ALIKE_ASKED_MAX];
 	bool recorded[BATCH_EVENTS];
 	unsigned count = 0;
-	made_ids_read(&b->client, batch_made_id(b, 0), b->count, NULL, recorded, &(struct fault){ 0 });
+	made_ids_read(&b->client, batch_made_id(b, 0), b->count, NULL, recorded,
+		      &(struct fault){ 0 });
 	for (unsigned at = b->count; at-- > 0;) {
 		named[count].at = at;
 		if (!recorded[at])

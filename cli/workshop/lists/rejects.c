@@ -70,7 +70,8 @@ void bad_row_old_hash(const struct list_plan *i, const struct bad_row *row, stru
 	char path[PATH_MAX];
 	json_t *cells = row->row ? json_loads(row->row, 0, NULL) : NULL;
 	/* The rows that older versions kept had no notes. */
-	char *plain = json_object_del(cells, FIELD_REMARK) == 0 ? json_dumps(cells, JSON_COMPACT) : NULL;
+	char *plain = json_object_del(cells, FIELD_REMARK) == 0 ? json_dumps(cells, JSON_COMPACT)
+								: NULL;
 	const char *text = plain ? plain : row->row && strcmp(row->row, "{}") ? row->row
 		: realpath(i->request->path, path) ? path : i->request->path;
 	hash_bytes(text, strlen(text), out);

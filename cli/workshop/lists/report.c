@@ -436,7 +436,8 @@ json_t *lists_result(const struct list_plan *i)
 	json_object_set_new(j, "warnings", i->batch->queue ? json_incref(i->batch->result.warnings)
 							   : json_array());
 	if (i->request->is_dry_run)
-		json_object_set_new(j, "checked", json_boolean(i->batch->queue && !i->batch->is_offline));
+		json_object_set_new(j, "checked",
+				    json_boolean(i->batch->queue && !i->batch->is_offline));
 	json_object_set_new(j, "advice", advice);
 	json_object_set_new(j, "doubts", doubts);
 	json_object_set(j, "questions", i->questions);

@@ -25,7 +25,8 @@ int row_take_remarks(const struct list *l, const struct fields *row, struct fiel
 			continue;
 		/* The value of a field needs its title to be understood: "RAM: 8". */
 		if (*c->is.field)
-			snprintf(text, 2 * TEXT_MAX + 3, "%s: %s", quote_text(c->title).text, c->last);
+			snprintf(text, 2 * TEXT_MAX + 3, "%s: %s", quote_text(c->title).text,
+				 c->last);
 		else
 			snprintf(text, sizeof text, "%s", cell_is_ditto(cell) ? c->last : cell);
 		const size_t size = character_boundary(text, strnlen(text, REMARK_MAX));
@@ -122,7 +123,8 @@ static int add_row(struct list_plan *i, struct fields *l, const struct made_id *
 			    .has_assumed_date = !list_column(&i->list, "date") };
 	int rc = list_fixed(&i->list, "kind") ? fields_copy(&a.fields, l, f)
 					      : actions_read_row(i, l, &a, f);
-	const bool implies_success = a.type && form_is_wipe(a.kind) && !fields_value(&a.fields, "result");
+	const bool implies_success = a.type && form_is_wipe(a.kind)
+				     && !fields_value(&a.fields, "result");
 	if (rc == 0 && (implies_success || row_states_wipe(&a.fields)))
 		rc = event_take_noon(&a.fields, f);
 	if (rc == 0)

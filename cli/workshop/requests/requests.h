@@ -1,6 +1,7 @@
 /*
  * Requests for equipment: their recording, their lists, the devices that are offered to them here
- * or nearby, the devices that partners hold, and the import of lists. The details of a household stay in the workshop's private database.
+ * or nearby, the devices that partners hold, and the import of lists. The details of a household
+ * stay in the workshop's private database.
  */
 #ifndef TRAC_CLI_REQUESTS_H
 #define TRAC_CLI_REQUESTS_H
