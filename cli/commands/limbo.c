@@ -17,7 +17,7 @@ static int print_brief(struct context *c, const struct view *v)
 			"If a device did arrive, the receiving workshop records that with trac "
 			"scan.\n"
 			"If it cannot be found, the sending workshop records the loss:\n"
-			"  trac record lost DEVICE\n"),
+			"  trac record lost DEVICE date=DATE\n"),
 		      c->out);
 	return count;
 }
@@ -53,8 +53,7 @@ static int print(struct context *c, const struct arguments *a, const struct view
 static int run(struct context *c, const struct arguments *a, struct fault *f)
 {
 	struct query k;
-	int rc = query_ask(&k, c->home, watch_name(WATCH_LIMBO), TRAC__LOOKUP_SCOPE__LOOKUP_WATCH,
-			   f);
+	int rc = limbo_ask(&k, c->home, f);
 	if (rc == 0)
 		rc = print(c, a, &k.view, f);
 	query_clear(&k);
@@ -80,7 +79,7 @@ const struct verb verb_overdue = {
 		     "Example:\n"
 		     "  trac overdue --detail"),
 	.json = "{\"limbo\": [{\"device\": {\"kind\", \"value\", \"scope\"}, \"reference\",\n"
-		" \"time\", \"from\", \"to\", \"refused\": bool}], \"cut\": bool,\n " COMPLETE_JSON
+		" \"time\", \"from\", \"to\", \"refused\": bool, \"missing\": bool}], \"cut\": bool,\n " COMPLETE_JSON
 		"}",
 	.option = option,
 	.paged = true,

@@ -126,6 +126,26 @@ static int select_devices(struct typed_action *t, struct fault *f)
 	}
 }
 
+/* Signs a failed wipe although the command is refused, if its devices are known. */
+static void sign_failure(const struct typed_action *t, const struct fault *why)
+{
+	const struct action *a = &t->action;
+	if (t->batch->options.is_dry_run || t->batch->result.acknowledged || !a->kind
+	    || (why->code != FAULT_INPUT && why->code != FAULT_USAGE))
+		return;
+	for (unsigned i = 0; i < t->selection.count; i++) {
+		const struct form *form = &t->selection.device[i];
+		struct fields row = {};
+		struct fault ignored; /* The command has already failed. */
+		if ((form->known.candidates || form->known.is_loose)
+		    && fields_copy(&row, &a->fields, &ignored) == 0
+		    && fields_say(&row, &ignored, STATED_DEVICE,
+				  a->devices.count ? form->typed : NULL, NULL) == 0)
+			action_sign_failure(t->context->home, &row, &ignored);
+		fields_clear(&row);
+	}
+}
+
 /* Records an action from the operands that follow its word. */
 static int record_words(struct command *r, const char *word, const struct arguments *a,
 			struct fault *f)
@@ -134,14 +154,18 @@ static int record_words(struct command *r, const char *word, const struct argume
 	*t = (struct typed_action){ r->c, a, .batch = &r->batch };
 	memcpy(t->action.id, r->stream.id, EVENT_ID_SIZE);
 	if (action_read_words(&t->action, word, a->operand, a->count, f) < 0
-	    || select_devices(t, f) < 0 || typed_action_plan(t, f) < 0)
+	    || select_devices(t, f) < 0 || typed_action_plan(t, f) < 0) {
+		sign_failure(t, f);
 		return -1;
+	}
 	memcpy(r->stream.id, typed_action_find_main(t)->id, EVENT_ID_SIZE);
 	find_alike(r);
 	const int rc = record_typed(t, f);
 	record_print_tokens(r->c, t->batch, &(size_t){ 0 });
-	if (rc < 0)
+	if (rc < 0) {
+		sign_failure(t, f);
 		return -1;
+	}
 	if (!t->batch->options.is_dry_run || !t->batch->listener.acknowledged)
 		return 0;
 	for (unsigned i = 0; i < t->selection.plan.count; i++)

@@ -83,6 +83,8 @@ static const char *introduce(const char *command)
 		return _("To record that this device has arrived, run:");
 	if (strstr(command, "trac record returned") == command)
 		return _("To record that it has come back, run:");
+	if (strstr(command, "trac edit") == command)
+		return _("If the recorded arrival has the wrong date, run:");
 	return strstr(command, "trac show") == command ? _("To see its history, run:")
 						       : _("You may first have to run:");
 }
@@ -93,6 +95,8 @@ static void advise(const json_t *warning, struct buffer *out)
 	const char *command = text_in(warning, "advice");
 	if (*command)
 		write_format(out, "%s\n  %s\n", introduce(command), command);
+	if (strstr(command, "=DATE") || strstr(command, "=REASON"))
+		write_format(out, "%s\n", _("Replace the words in capitals with the true values."));
 	if (nearest)
 		write_format(out, _("Did you mean %s?\n"), safe(json_string_value(nearest)));
 }

@@ -91,7 +91,7 @@ static int set_aside(struct stream *s, struct fault *f)
 		if (is_real
 		    && ((!review.home && waiting_open(&review, s->context->home, f) < 0)
 			|| attach_fields(&s->batch->client, &row->fields, f) < 0
-			|| !waiting_add_action(&review, "trac record -", &row->fields, row->id,
+			|| !waiting_add_action(&review, "trac record -", &row->fields,
 					       &row->refusal, f)))
 			rc = -1;
 	}
@@ -153,12 +153,43 @@ static int record_rows(const struct stream *s, struct fault *f)
 	return rc;
 }
 
+/* Closes the items of the lines that are recorded now. */
+static int settle_items(struct stream *s, unsigned stopped_at, struct fault *f)
+{
+	struct hash key;
+	for (unsigned i = 0; s->pending.count && i < s->count; i++) {
+		const struct stream_row *row = &s->row[i];
+		if (row->refusal.code || (stopped_at && row->line >= stopped_at))
+			continue;
+		waiting_action_key(&row->fields, &key);
+		waiting_done(&s->pending, &key, 0);
+	}
+	return waiting_save(&s->pending, f);
+}
+
+/* The stream ends at an invalid line. That must not hide the failed wipes that it has received. */
+static void sign_failures(const struct stream *s, unsigned stopped_at)
+{
+	for (unsigned i = 0; i < s->count; i++) {
+		if (s->row[i].line >= stopped_at || s->row[i].refusal.code)
+			action_sign_failure(s->context->home, &s->row[i].fields, &(struct fault){});
+	}
+}
+
 static int send_rows(struct stream *s, struct fault *f)
 {
 	struct fault later;
 	int rc = record_rows(s, f) < 0 ? fault_prefix(f, "line %u", f->about.line) : 0;
 	record_print_tokens(s->context, s->batch, &s->tokens_printed);
 	fflush(s->context->out);
+	if (!s->batch->options.is_dry_run) {
+		const bool is_invalid = rc < 0
+					&& (f->code == FAULT_INPUT || f->code == FAULT_USAGE
+					    || f->code == FAULT_LIMIT);
+		sign_failures(s, is_invalid ? f->about.line : UINT_MAX);
+		if (rc == 0 || is_invalid)
+			settle_items(s, rc < 0 ? f->about.line : 0, &later);
+	}
 	if (set_aside(s, &later) < 0) {
 		/* The stream must be repeated from its first line that is kept nowhere. */
 		const struct stream_row *first = s->row;
@@ -222,8 +253,10 @@ int stream_record(struct stream *s, int fd, struct fault *f)
 {
 	struct lines l;
 	lines_open(&l, fd);
-	int rc = 1;
 	s->row = calloc(BATCH_ROWS, sizeof *s->row);
+	s->batch->options.keeps_order = s->batch->options.skips_repeats = true;
+	int rc = waiting_open_pending(&s->pending, s->context->home, f) < 0 ? -1 : 1;
+	waiting_hold_back(&s->pending, s->batch);
 	catch_signal(SIGINT);
 	catch_signal(SIGTERM);
 	while (rc > 0) {
@@ -236,6 +269,7 @@ int stream_record(struct stream *s, int fd, struct fault *f)
 		}
 	}
 	free(s->row);
+	waiting_close(&s->pending);
 	lines_close(&l);
 	return rc;
 }

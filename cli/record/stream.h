@@ -15,6 +15,7 @@ struct stream {
 	json_t *refused;           /* [{"line", "detail"}], for the lines that a rule has refused */
 
 	struct stream_row *row; /* the lines that are read, and not sent yet */
+	struct waiting pending; /* the items that waited in review when the stream began */
 	unsigned count;
 	size_t tokens_printed;
 };

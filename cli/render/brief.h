@@ -54,6 +54,8 @@ void brief_events(const struct brief *b, const struct life_line *line, unsigned 
 void brief_alarms(const struct brief *b, int life);
 /* One of them; device: names the device, too. */
 void brief_alarm(const struct brief *b, const struct alarm *a, bool device);
+/* Looks up the devices that were sent and have not arrived. Clear the query in any case. */
+int limbo_ask(struct query *k, const char *home, struct fault *f);
 /* Says which devices of the view were sent and have not arrived, the newest first. Returns how many
  * there are, or -1 (limbo.c). */
 int limbo_say(const struct brief *b);

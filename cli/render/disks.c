@@ -75,9 +75,11 @@ static bool write_answer(const struct brief *b, const struct life *l, const stru
 		return false;
 	const Trac__Event *e = line->input->event;
 	const char *action = activity_name(action_named(kind_by_tag(e->body_case)->name)->id);
+	char time[30];
+	civil_format(e->time_ms, event_zone(e), time);
 	write_format(text, "  %s",
-		     shell_command("trac record %s %s disk=%s", action, l->ident[name].value,
-				   disk_word(l, d, word))
+		     shell_command("trac record %s %s disk=%s date=%s", action,
+				   l->ident[name].value, disk_word(l, d, word), time)
 			     .text);
 	return true;
 }

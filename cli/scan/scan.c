@@ -267,7 +267,8 @@ static bool set_aside(void *scan, const struct fault *why)
 	struct fault ignored; /* The event then stays pending. */
 	if (!why->about.codes || b->talk.form.removal.count
 	    || waiting_keep_action(b->c->home, "trac scan", find_pending(&b->talk, why->about.line),
-				   action_now().id, why, &ignored) < 0)
+				   why, &ignored)
+		       < 0)
 		return false;
 	form_append_fault(why, &b->out);
 	b->talk.set_aside++;

@@ -242,7 +242,9 @@ static int sweep(struct indicators *self, struct txn *t, struct round *r, struct
 	const bool is_done = rc == 0 && r->next == r->list.count;
 	struct private_db *db = is_done ? privatedb_write(self->privatedb, f) : NULL;
 	if (is_done)
-		rc = db ? fact_set_number(db, FACT_TOTALS_ROUND, r->occasion, f) : -1;
+		rc = db && recipients_expire_rows(db, f) == 0
+			     ? fact_set_number(db, FACT_TOTALS_ROUND, r->occasion, f)
+			     : -1;
 	rc = privatedb_commit(self->privatedb, rc, f);
 	if (rc == 0 && is_done)
 		r->phase = PHASE_END;

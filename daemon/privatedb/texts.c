@@ -238,7 +238,7 @@ static int name_recipient(const struct privatedb *self, Trac__TransferSent *sent
 		const struct member *m = registry_member(self->registry, i);
 		if (member_is_named(m, sent->recipient))
 			return 0;
-		if (member_may_link(m) && *m->title && !strcasecmp(m->title, sent->recipient))
+		if (member_has_title(m, sent->recipient))
 			titled[titled[0] != NULL] = m;
 	}
 	if (titled[1])

@@ -772,3 +772,46 @@ void query_start_lookup(struct queries *self, struct call *c)
 	else
 		look_up_in_loop(self, c, lookup);
 }
+
+/* --- this node's events, without proofs --- */
+
+static void add_own_events(struct queries *self, struct txn *t, const struct found *found,
+			   struct buffer *events, struct buffer *indexes)
+{
+	struct span bytes;
+	for (const struct position *at = found->at; at < found->at + found->count; at++) {
+		if (at->log != self->own->number || !log_entry(t, at->log, at->index, &bytes))
+			continue;
+		const ProtobufCBinaryData event = { bytes.size, (uint8_t *)bytes.data };
+		write_bytes(events, &event, sizeof event);
+		write_bytes(indexes, &at->index, sizeof at->index);
+	}
+}
+
+void query_answer_own_events(struct queries *self, const Trac__Request *request, struct buffer *b)
+{
+	const Trac__OwnEventsRequest *q = request->own_events;
+	Trac__LookupRequest list = TRAC__LOOKUP_REQUEST__INIT;
+	Trac__OwnEventsReply reply = TRAC__OWN_EVENTS_REPLY__INIT;
+	struct buffer events = { .max = SIZE_MAX / 2 }, indexes = events;
+	struct found found = {};
+	struct fault f;
+	list.has_scope = true;
+	list.scope = TRAC__LOOKUP_SCOPE__LOOKUP_LIST;
+	list.n_device = q->n_device;
+	list.device = q->device;
+	struct txn *t = txn_begin(self->store, false, &f);
+	if (t && query_find_events(self, t, &list, "", &found, &f) == 0) {
+		add_own_events(self, t, &found, &events, &indexes);
+		reply.n_event = reply.n_index = indexes.used / sizeof *reply.index;
+		reply.event = (ProtobufCBinaryData *)events.data;
+		reply.index = (uint64_t *)indexes.data;
+		reply_body(TRAC__REPLY__BODY_OWN_EVENTS, &reply, b);
+	} else {
+		reply_refusal(&f, b);
+	}
+	txn_abort(t);
+	free(found.at);
+	buffer_clear(&events);
+	buffer_clear(&indexes);
+}

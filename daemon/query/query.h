@@ -45,6 +45,7 @@ query_handler query_answer_stock;
 query_handler query_answer_lots;
 /* Finds devices by maker, model, donor or lot, and identifiers that resemble a text. */
 query_handler query_answer_words;
+query_handler query_answer_own_events;
 /* These two sign a certificate and a publication with the key of this node's log. tracd writes the
  * signed texts itself, so that a client cannot have anything else signed. */
 query_handler query_answer_sign_proof;

@@ -138,6 +138,7 @@ static const struct request_type types[] = {
 	[TRAC__REQUEST__BODY_SEARCH]         = { FOR_MEMBERS | SKIPS_COMMIT,
 						 .start = start_search },
 	[TRAC__REQUEST__BODY_WORDS]          = { .query = query_answer_words },
+	[TRAC__REQUEST__BODY_OWN_EVENTS]     = { .query = query_answer_own_events },
 	[TRAC__REQUEST__BODY_STOCK]          = { .query = query_answer_stock },
 	[TRAC__REQUEST__BODY_LOTS]           = { .query = query_answer_lots },
 	[TRAC__REQUEST__BODY_FEED]           = { .query = query_answer_feed },

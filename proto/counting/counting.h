@@ -17,7 +17,7 @@
 
 /* The version of the counting rules. Raise it when the same events give other measures; each node
  * then counts all devices again. */
-#define FOLD_RULES 28
+#define FOLD_RULES 29
 /* The first version with the current rule for "erased". After older ones, trac reassess is due. */
 #define FOLD_RULES_EVIDENCE 27
 

@@ -190,6 +190,34 @@ const struct life_line *life_limbo(const struct life *l, bool *is_refused)
 	return NULL;
 }
 
+bool life_is_reported_missing(const struct life *l)
+{
+	const struct life_line *last = life_find_last(l, ANY_CYCLE,
+						      EVENT_KIND(TRANSFER_SENT) | EVENT_NO_ARRIVAL);
+	return l->state == STATE_IN_TRANSFER && last && event_reports_missing(last->input->event);
+}
+
+const struct life_line *life_open_shipment(const struct life *l)
+{
+	const struct life_line *sent = life_find_last(l, ANY_CYCLE, EVENT_KIND(TRANSFER_SENT));
+	for (const struct life_line *line = sent; line && ++line < l->line + l->line_count;) {
+		const Trac__Event *e = line->input->event;
+		const enum movement movement = kind_movement(kind_by_tag(e->body_case));
+		const bool is_given_up = e->body_case == TRAC__EVENT__BODY_LOST
+					 && !strcmp(line->input->author, sent->input->author);
+		if (line_counts(line) && !event_reports_missing(e) && !is_given_up
+		    && (movement == MOVEMENT_ARRIVAL || movement == MOVEMENT_DEPARTURE))
+			return nullptr;
+	}
+	return sent;
+}
+
+const struct life_line *life_awaited_shipment(const struct life *l, const char *member)
+{
+	const struct life_line *sent = l ? life_open_shipment(l) : nullptr;
+	return sent && shipment_names(sent->input, member) ? sent : nullptr;
+}
+
 bool cycle_is_sent_back(const struct life *l, unsigned cycle)
 {
 	const struct cycle *c = &l->cycle[cycle];

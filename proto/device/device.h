@@ -78,6 +78,9 @@ const char *cycle_agreement(const struct life *l, unsigned cycle, const char *me
 
 /* Returns the last event by which the member got the device, from anyone, or NULL. */
 const struct life_input *life_arrival(const struct life *l, const char *member);
+bool line_is_arrival(const struct life_line *line);
+/* Returns the arrival of the last shipment to the member if its day is an estimate, or NULL. */
+const struct life_input *life_estimated_arrival(const struct life *l, const char *member);
 /* Returns the first work on the device by a member that has recorded no arrival, or NULL. */
 const struct life_input *life_work_before_arrival(const struct life *l);
 /* If the member has worked today on a device whose arrival it has yet to record, returns the time
@@ -283,6 +286,12 @@ const struct life_input *life_loan(const struct life *l);
 /* Returns the shipment of a device that is in transit, or NULL. Sets *is_refused if the recipient
  * has sent it back. */
 const struct life_line *life_limbo(const struct life *l, bool *is_refused);
+/* Returns true if the device is in transit, and its recipient has reported it missing. */
+bool life_is_reported_missing(const struct life *l);
+/* Returns the shipment that can still arrive, even if its sender has recorded a loss, or NULL. */
+const struct life_line *life_open_shipment(const struct life *l);
+/* The same if that shipment names the member. `l` may be NULL. */
+const struct life_line *life_awaited_shipment(const struct life *l, const char *member);
 /* Returns true if the device was refused in this cycle, and went back to its donor. */
 bool cycle_is_sent_back(const struct life *l, unsigned cycle);
 

@@ -124,6 +124,31 @@ const struct life_input *life_arrival(const struct life *l, const char *member)
 	return line ? line->input : NULL;
 }
 
+bool line_is_arrival(const struct life_line *line)
+{
+	const Trac__Event *e = line->input->event;
+	const bool is_refused = e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED
+				&& e->transfer_received->refused;
+	return line_counts(line) && kind_movement(kind_by_tag(e->body_case)) == MOVEMENT_ARRIVAL
+	       && !event_reports_missing(e) && !is_refused;
+}
+
+const struct life_input *life_estimated_arrival(const struct life *l, const char *member)
+{
+	for (const struct life_line *line = l->line + l->line_count; line-- > l->line;) {
+		const Trac__Event *e = line->input->event;
+		if (!line_counts(line))
+			continue;
+		if (e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED && e->estimated
+		    && !strcmp(line->input->author, member))
+			return line->input;
+		if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT
+		    && shipment_names(line->input, member))
+			break;
+	}
+	return nullptr;
+}
+
 static const struct step *step_of(const struct life_line *line)
 {
 	return state_step(kind_by_tag(line->input->event->body_case));

@@ -65,6 +65,18 @@ int component_function(Trac__Component c)
 	return c == TRAC__COMPONENT__BATTERY_PACK ? TRAC__FUNCTION__BATTERY : 0;
 }
 
+/* The latest test of a function decides whether it works, and a complete one decides for all. */
+static uint32_t defects_after_test(uint32_t before, const Trac__Tested *test)
+{
+	const bool is_complete = test->n_results > 1 && test->n_results >= test->functions_expected;
+	uint32_t passed = 0, failed = 0;
+	for (size_t i = 0; i < test->n_results; i++) {
+		const Trac__FunctionResult *r = test->results[i];
+		*(r->result == TRAC__OUTCOME__SUCCESS ? &passed : &failed) |= bit((int)r->function);
+	}
+	return is_complete && !failed ? 0 : (before & ~passed) | failed;
+}
+
 uint32_t defects_after(uint32_t before, const Trac__Event *e)
 {
 	const Trac__Event__BodyCase kind = e->body_case;
@@ -73,10 +85,8 @@ uint32_t defects_after(uint32_t before, const Trac__Event *e)
 		return before & ~bit(component_function(e->upgraded->component));
 	if (kind == TRAC__EVENT__BODY_REPAIRED && e->repaired->result == TRAC__OUTCOME__SUCCESS)
 		return before & ~bit((int)e->repaired->operation);
-	for (size_t i = 0; kind == TRAC__EVENT__BODY_TESTED && i < e->tested->n_results; i++) {
-		if (e->tested->results[i]->result != TRAC__OUTCOME__SUCCESS)
-			found |= bit((int)e->tested->results[i]->function);
-	}
+	if (kind == TRAC__EVENT__BODY_TESTED)
+		return defects_after_test(before, e->tested);
 	for (size_t i = 0; kind == TRAC__EVENT__BODY_AUDITED && i < e->audited->n_defect; i++)
 		found |= bit((int)e->audited->defect[i]);
 	return before | found;

@@ -401,6 +401,8 @@ unsigned life_line_cycle(const struct life *l, unsigned line);
 bool is_same_donor(const char *named, const char *wanted);
 /* Returns true for an arrival from a donor, and for a report that a donor's device is missing. */
 bool line_is_from_donor(const struct life_line *line);
+/* Returns true if a shipment names the member, whose work then counts even without an arrival. */
+bool shipment_names(const struct life_input *shipment, const char *member);
 /* Iterates over the announcements and collections of the whole lot in which the device arrived.
  * `*cursor` starts at 0. Returns NULL at the end. */
 const struct life_input *device_next_lot_event(const struct lives *all, const struct life *l,

@@ -81,7 +81,7 @@ static bool needs_keeper(const struct entry *e)
 	       || tag == TRAC__EVENT__BODY_MEDIUM_DESTROYED || tag == TRAC__EVENT__BODY_UNLOCKED;
 }
 
-static bool is_shipped_by_name(const struct life_input *shipment, const char *member)
+bool shipment_names(const struct life_input *shipment, const char *member)
 {
 	const char *recipient = shipment->event->transfer_sent->recipient;
 	return recipient && strcmp(recipient, member) == 0;
@@ -120,8 +120,7 @@ static void walk_begin(struct walk *w, const struct entry *all, const struct gro
 static bool is_awaited(const struct version *v, const struct entry *e)
 {
 	return v->phase == PHASE_SHIPPED
-	       && (is_arrival(e) ? shipment_is_for : is_shipped_by_name)(v->shipment,
-									 e->input->author);
+	       && (is_arrival(e) ? shipment_is_for : shipment_names)(v->shipment, e->input->author);
 }
 
 static bool is_own(const struct version *v, const struct entry *e)
@@ -180,7 +179,7 @@ static bool is_reception(const struct version *v, const struct entry *e)
 	const Trac__Event *event = e->input->event;
 	if (!entry_is_from_outside(e) || !event_is_from_workshop(event) || is_own(v, e))
 		return false;
-	if (v->phase == PHASE_SHIPPED && is_shipped_by_name(v->shipment, e->input->author))
+	if (v->phase == PHASE_SHIPPED && shipment_names(v->shipment, e->input->author))
 		return false;
 	if (v->phase == PHASE_SHIPPED || v->phase == PHASE_WITH_INTERMEDIARY)
 		return event->time_ms - v->shipment->event->time_ms
@@ -255,7 +254,7 @@ static const struct entry *find_first_shipment(const struct entry *all,
 		if (strcmp(e->input->author, recipient) == 0) {
 			if (shipment ? entry_is_from_network(e) : is_sent)
 				return NULL;
-		} else if (!shipment && is_sent && is_shipped_by_name(e->input, recipient)) {
+		} else if (!shipment && is_sent && shipment_names(e->input, recipient)) {
 			shipment = e;
 		}
 	}
@@ -288,7 +287,7 @@ const struct entry *keeper_find_late_shipment(const struct entry *all, const str
 			const struct entry *next = find_next_movement(all, m + i, count - i, v);
 			if (next && entry_tag(next) == TRAC__EVENT__BODY_TRANSFER_SENT
 			    && v->phase == PHASE_KEPT && (is_stated || is_same_day(next, e))
-			    && is_shipped_by_name(next->input, e->input->author))
+			    && shipment_names(next->input, e->input->author))
 				return next;
 		}
 	}

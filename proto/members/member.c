@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "proto/base/hashtable.h"
 #include "proto/ident/ident.h"
@@ -165,6 +166,11 @@ bool member_is_named(const struct member *m, const char *recipient)
 		return false;
 	return !strcmp(recipient, m->name) || !strcmp(recipient, m->structure) ||
 	       (siren && !strncmp(recipient, m->structure, SIREN_SIZE));
+}
+
+bool member_has_title(const struct member *m, const char *title)
+{
+	return member_may_link(m) && *m->title && !strcasecmp(m->title, title);
 }
 
 int member_addresses(struct member *m, size_t count, char *const *address, struct fault *f)

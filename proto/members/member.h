@@ -26,6 +26,8 @@ int member_addresses(struct member *m, size_t count, char *const *address, struc
 /* Whether what is sent to this recipient goes to the member: by its name, its SIRET or RNA, or the
  * SIREN of its SIRET. */
 bool member_is_named(const struct member *m, const char *recipient);
+/* Returns true if a present member has that title, in any case. */
+bool member_has_title(const struct member *m, const char *title);
 
 /* Reads a member from a message and calls member_complete(). A NULL message is refused. */
 int member_from(struct member *m, const char *network, const Trac__Member *message,

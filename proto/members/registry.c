@@ -256,7 +256,7 @@ const struct member *registry_member(const struct registry *r, unsigned i)
 
 const struct member *registry_by_name(const struct registry *r, const char *name)
 {
-	return registry_find(r, BY_NAME, name);
+	return r ? registry_find(r, BY_NAME, name) : NULL;
 }
 
 const struct member *registry_by_log(const struct registry *r, const struct log_id *log)

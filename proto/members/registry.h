@@ -124,7 +124,7 @@ const struct guardians *registry_guardians(const struct registry *r);
 unsigned registry_count(const struct registry *r);
 /* The i-th member in the order of admission; borrowed until the next apply. */
 const struct member *registry_member(const struct registry *r, unsigned i);
-/* NULL: unknown. */
+/* Returns NULL for an unknown name, or if `r` is NULL because a node awaits its admission. */
 const struct member *registry_by_name(const struct registry *r, const char *name);
 const struct member *registry_by_log(const struct registry *r, const struct log_id *log);
 /* The member who owns or owned this log. *closed is set to the closed log, or to NULL for the

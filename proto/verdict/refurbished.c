@@ -109,7 +109,7 @@ static void pass_whole(struct test_facts *f, int at)
 	static const int whole[] = { TRAC__FUNCTION__BOARD, TRAC__FUNCTION__CASE };
 	for (unsigned i = 0; i < sizeof whole / sizeof *whole; i++) {
 		struct function_fact *fact = &f->function[whole[i]];
-		if (fact->tested < 0)
+		if (fact->tested < 0 && fact->repaired >= 0)
 			fact->passed = at;
 	}
 }
@@ -125,12 +125,13 @@ static bool is_complete(const struct test_facts *f, Trac__DeviceType type, int a
 }
 
 /* A test may omit a function that only some devices have, such as the keyboard of a desktop. A
- * complete test without a failure therefore confirms the repair of any function. */
+ * complete test without a failure therefore confirms that any function works. */
 static void pass_repaired(struct test_facts *f, Trac__DeviceType type, int at)
 {
 	for (int i = 0; i < FUNCTION_SLOTS; i++) {
 		struct function_fact *fact = &f->function[i];
-		if (fact->repaired < 0 || fact->tested == at || !is_complete(f, type, at))
+		if ((fact->repaired < 0 && fact->defect < 0) || fact->tested == at
+		    || !is_complete(f, type, at))
 			continue;
 		fact->tested = fact->passed = at;
 		fact->result = TRAC__OUTCOME__SUCCESS;
@@ -376,7 +377,7 @@ static void judge_tests(const struct judged *j, const struct test_facts *t, stru
 
 static bool is_open(const struct function_fact *f)
 {
-	return f->defect >= 0 && (f->repaired < 0 || f->passed < 0);
+	return f->defect >= 0 && f->passed < 0;
 }
 
 static void judge_defects(const struct judged *j, const struct test_facts *t, struct verdict *v)
@@ -388,7 +389,7 @@ static void judge_defects(const struct judged *j, const struct test_facts *t, st
 		if (f->defect < 0 || has_failed(f)) /* judge_tests() reports a failure */
 			continue;
 		if (is_open(f))
-			want(f->repaired < 0 && f->passed < 0 ? &open : &partly, i);
+			want(f->repaired < 0 ? &open : &partly, i);
 	}
 	if (open.count)
 		say_words(v, FALSE_, &open, "found broken and not repaired",

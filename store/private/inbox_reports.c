@@ -101,6 +101,12 @@ int inbox_reports_read(struct private_db *db, int64_t number, struct buffer *out
 			 SQL_ARGS(sql_int(number)), out, FAULT_WORDS("the file"), f);
 }
 
+int inbox_reports_have_urgent(struct private_db *db, struct fault *f)
+{
+	int64_t ignored;
+	return sql_number(db, "SELECT 1 FROM inbox_reports WHERE state = 1", NULL, &ignored, f);
+}
+
 int inbox_reports_clear_urgent(struct private_db *db, int64_t number, struct fault *f)
 {
 	const int rc = sql_run(db,

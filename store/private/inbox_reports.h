@@ -53,6 +53,8 @@ int inbox_reports_list(struct private_db *db, struct inbox_reports *out, struct 
 /* Appends the content of a waiting report. Returns 1, 0 if it no longer waits, or -1. */
 int inbox_reports_read(struct private_db *db, int64_t number, struct buffer *out, struct fault *f);
 
+/* Returns 1 if a report is INBOX_URGENT, 0 if none is, or -1. */
+int inbox_reports_have_urgent(struct private_db *db, struct fault *f);
 /* Changes INBOX_URGENT to INBOX_WAITING. */
 int inbox_reports_clear_urgent(struct private_db *db, int64_t number, struct fault *f);
 /* Deletes the content of a report. Its hash is kept for a day, to recognise a repeated delivery. */

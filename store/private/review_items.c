@@ -23,11 +23,15 @@ static const char *column_text_or_null(const struct sql_rows *r, int column)
 	return sql_column_is_null(r, column) ? NULL : sql_column_text(r, column);
 }
 
-int review_items_select(struct private_db *db, review_visit *visit, void *ctx, struct fault *f)
+int review_items_select(struct private_db *db, bool only_waiting, review_visit *visit, void *ctx,
+			struct fault *f)
 {
 	struct sql_rows r;
 	int rc = 0;
-	sql_select(&r, db, "SELECT number, " COLUMNS " FROM review_items ORDER BY number", NULL);
+	sql_select(&r, db,
+		   "SELECT number, " COLUMNS " FROM review_items WHERE state = 'waits' OR NOT ?"
+		   " ORDER BY number",
+		   SQL_ARGS(sql_int(only_waiting)));
 	while (rc == 0 && sql_next(&r)) {
 		const struct review_row row = {
 			.number = sql_column_int(&r, 0),
@@ -120,6 +124,17 @@ int review_items_update(struct private_db *db, const struct review_row *row, con
 					sql_text(row->state), sql_text(row->reason),
 					sql_text(row->event)),
 			       f);
+	return rc < 0 ? -1 : 0;
+}
+
+int review_items_expire(struct private_db *db, int64_t before_ms, struct fault *f)
+{
+	const int rc =
+		sql_run(db,
+			"UPDATE review_items SET (state, reason, what, why, what_parts, why_parts,"
+			" row_json, codes, field) = ('dismissed', 'expired', '', '', NULL, NULL,"
+			" NULL, '', '') WHERE state = 'waits' AND format = 'list' AND time_ms < ?",
+			SQL_ARGS(sql_int(before_ms)), f);
 	return rc < 0 ? -1 : 0;
 }
 

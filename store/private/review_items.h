@@ -21,7 +21,8 @@ struct review_row {
 
 typedef int review_visit(void *ctx, const struct review_row *row, struct fault *f);
 /* Visits all items, in the order of their numbers. */
-int review_items_select(struct private_db *db, review_visit *visit, void *ctx, struct fault *f);
+int review_items_select(struct private_db *db, bool only_waiting, review_visit *visit, void *ctx,
+			struct fault *f);
 /* Returns the highest number, 0 if there is no item, or -1. */
 int64_t review_items_last(struct private_db *db, struct fault *f);
 /* Returns 1 if the item with that number has that state, 0 if not, or -1. */
@@ -33,6 +34,8 @@ int review_items_add(struct private_db *db, const struct review_row *row, struct
  * this changes nothing if it no longer has the former state. A stored row stays, or is deleted. */
 int review_items_update(struct private_db *db, const struct review_row *row, const char *former,
 			bool has_new_reason, struct fault *f);
+/* Dismisses the rows that have waited since before that time, because they may name a household. */
+int review_items_expire(struct private_db *db, int64_t before_ms, struct fault *f);
 /* Deletes accepted and dismissed items, except the `keep` with the highest numbers. */
 int review_items_prune(struct private_db *db, unsigned keep, struct fault *f);
 

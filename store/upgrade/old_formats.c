@@ -162,6 +162,10 @@ static int store_review_item(struct old_import *x, struct review_row *row)
 	if (row->number <= last)
 		row->number = last + 1;
 	struct old_reason room;
+	if (!strcmp(row->state, "accepted") && !strcmp(row->format, "list")) {
+		row->why = "";
+		row->why_parts = row->row_json = nullptr;
+	}
 	review_reason_derive(row, &room);
 	return is_known ? 1 : stored(review_items_add(x->db, row, x->fault));
 }

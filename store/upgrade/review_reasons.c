@@ -74,5 +74,10 @@ static int upgrade_item(void *db, const struct review_row *stored, struct fault 
 
 int upgrade_review_reasons(struct private_db *db, struct fault *f)
 {
-	return review_items_select(db, upgrade_item, db, f);
+	const int rc =
+		sql_run(db,
+			"UPDATE review_items SET (why, why_parts, row_json) = ('', NULL, NULL)"
+			" WHERE state = 'accepted' AND format = 'list'",
+			nullptr, f);
+	return rc < 0 ? -1 : review_items_select(db, false, upgrade_item, db, f);
 }

@@ -12,7 +12,8 @@ struct old_reason {
 
 /* Derives the codes, the field and the causes of an item from its sentences. */
 void review_reason_derive(struct review_row *row, struct old_reason *room);
-/* Does that for each item of a database that was converted from format 1. */
+/* Does that for each item of a database that was converted from format 1, and deletes the
+ * rows that accepted items have kept. */
 int upgrade_review_reasons(struct private_db *db, struct fault *f);
 
 #endif

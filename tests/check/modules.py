@@ -38,7 +38,8 @@ READERS = [
     # two events only asks whether there is a name to leave out.
     (r'client_(recipients|hand_overs)|recipient_name',
      ('cli/core/parties/', 'cli/core/provenance/query.c', 'cli/core/recording/repetition.c',
-      'cli/core/recording/replacement.c', 'cli/core/recording/requests.c')),
+      'cli/core/recording/replacement.c', 'cli/core/recording/requests.c',
+      'cli/core/recording/borrower.c')),
 ]
 
 

@@ -76,6 +76,10 @@ struct action {
  * is sent first, and result.stopped_at tells if that is what has failed. */
 int batch_add_action(struct batch *b, const struct action *a, struct fault *f);
 
+/* Call it for a row or a statement that is refused. If it states a failed wipe, that is signed in a
+ * batch of its own, with as much of the row as is valid. Returns 1 if so, 0 if not, or -1. */
+int action_sign_failure(const char *home, const struct fields *row, struct fault *f);
+
 /* --- for an entrance that asks or shows something first --- */
 
 /* One event of a completed action. */

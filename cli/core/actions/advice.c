@@ -56,8 +56,21 @@ static bool has_disk_to_change(const struct form_known *k)
 	return k->storage.inside || *k->storage.exchanged;
 }
 
-static bool is_expected(const struct form_known *k)
+static bool is_sent_here(const struct form *s)
 {
+	return life_awaited_shipment(form_life(s), s->member) && !is_here(s);
+}
+
+static bool is_sent_from_here(const struct form *s)
+{
+	return !strcmp(s->known.status.sender, s->member) && !is_sent_here(s);
+}
+
+static bool is_expected(const struct form *s)
+{
+	const struct form_known *k = &s->known;
+	if (k->status.state == STATE_IN_TRANSFER)
+		return is_sent_here(s) && !k->place.is_missing;
 	return k->status.state == STATE_ANNOUNCED && !k->place.is_given_up;
 }
 
@@ -119,8 +132,13 @@ static struct offers find_offers(const struct form *s)
 		       : k->status.data == DATA_FAILED
 			       ? OFFERS(ACTION_DISK_DESTROYED, ACTION_WIPED)
 			       : OFFERS(ACTION_WIPED, ACTION_DISK_DESTROYED);
-	if (*k->place.shipment)
-		return OFFERS(ACTION_ARRIVED);
+	if (is_sent_from_here(s))
+		return k->place.is_sent_back ? OFFERS(ACTION_ARRIVED)
+		       : k->place.is_missing ? OFFERS(ACTION_LOST)
+					     : (struct offers){ 0 };
+	if (k->status.state == STATE_IN_TRANSFER || is_sent_here(s))
+		return is_expected(s) ? OFFERS(ACTION_ARRIVED, ACTION_NOT_COMING)
+				      : OFFERS(ACTION_ARRIVED);
 	if (action_is_with_partner(k))
 		return OFFERS(ACTION_PASSED_ON, ACTION_RETURNED);
 	if (is_refused_but_kept(s))
@@ -138,7 +156,7 @@ static struct offers find_offers(const struct form *s)
 		return can_come_back(k) ? OFFERS(ACTION_RETURNED, ACTION_RECEIVED)
 					: OFFERS(ACTION_RECEIVED);
 	if (!is_here(s))
-		return is_expected(k) ? OFFERS(ACTION_RECEIVED, ACTION_NOT_COMING)
+		return is_expected(s) ? OFFERS(ACTION_RECEIVED, ACTION_NOT_COMING)
 				      : OFFERS(ACTION_RECEIVED);
 	return offer_work(s);
 }
@@ -173,7 +191,8 @@ static struct warnings find_warnings(const struct form *s, const struct action_t
 	const int mode = k->field ? word_value(&trac__mode__descriptor, k->word) : 0;
 	const Trac__MadeAvailable hand_over = { .mode = (Trac__Mode)(mode > 0 ? mode : 0),
 						.to_owner = k->id == ACTION_HANDED_BACK };
-	if (k->id == ACTION_NOT_COMING || is_for_spare_disk(s, k) || s->known.is_loose)
+	if (k->id == ACTION_NOT_COMING || is_for_spare_disk(s, k) || s->known.is_loose
+	    || (k->id == ACTION_ARRIVED && is_sent_here(s)))
 		return (struct warnings){ 0 };
 	return warnings_find(&s->known.status, s->member, action_kind(k), &hand_over);
 }
@@ -187,7 +206,11 @@ static bool is_possible_where_it_is(const struct form *s, const struct action_ty
 	if (kind->tag == TRAC__EVENT__BODY_RETURNED)
 		return can_come_back(&s->known);
 	if (kind->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
-		return *s->known.place.shipment || form_is_elsewhere(s);
+		return (s->known.status.state == STATE_IN_TRANSFER || is_sent_here(s)
+			|| form_is_elsewhere(s) || (s->known.is_unchecked && s->known.is_new))
+		       && !s->known.is_loose;
+	if (kind->tag == TRAC__EVENT__BODY_LOST && is_sent_from_here(s))
+		return true;
 	if (kind->tag == TRAC__EVENT__BODY_INTAKE_REFUSED && (is_to_come || is_refused_but_kept(s)))
 		return true;
 	if (kind_movement(kind) == MOVEMENT_ARRIVAL || form_is_of_disk(kind))
@@ -214,7 +237,7 @@ static bool is_offered(const struct form *s, const struct action_type *k)
 	if (k->id == ACTION_EDITED)
 		return action_can_edit(s);
 	if (k->id == ACTION_NOT_COMING)
-		return is_expected(known);
+		return is_expected(s);
 	if (k->id == ACTION_UNLOCKED)
 		return known->status.locks;
 	if (k->id == ACTION_RECEIVED && has_left_here(s) && can_come_back(known))
@@ -250,6 +273,11 @@ static enum advice_severity against_place(const struct form *s, unsigned tag, st
 	const bool is_again = is_disk ? !k->is_new && data_is_left(k->status.data)
 						&& !is_disk_elsewhere(s)
 				      : is_here(s) && !state_has_left(k->status.state);
+	if (tag == TRAC__EVENT__BODY_RECEIVED && k->is_unchecked && k->is_new)
+		return object(
+			why, ADVICE_NOTICE,
+			_("no server answers, so a shipment of it would be unknown here. If "
+			  "another workshop has sent it, choose \"Receive from a workshop\""));
 	if (is_disk || tag == TRAC__EVENT__BODY_RECEIVED
 	    || tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
 		return is_again ? object(why, ADVICE_WARNING, _("already here")) : ADVICE_NONE;
@@ -337,8 +365,8 @@ static enum advice_severity find_objection(const struct form *s, const struct ac
 					*s->known.place.last_holder ? _("held by another workshop")
 								    : _("not received yet"));
 	if (k->id == ACTION_NOT_COMING)
-		return is_expected(&s->known) ? ADVICE_NONE
-					      : object(why, ADVICE_WARNING, _("is not expected"));
+		return is_expected(s) ? ADVICE_NONE
+				      : object(why, ADVICE_WARNING, _("is not expected"));
 	if (is_for_spare_disk(s, k))
 		return ADVICE_NONE;
 	if (k->id == ACTION_DISK_CHANGED && !s->known.is_new && !has_disk_to_change(&s->known))
@@ -377,12 +405,13 @@ static struct warnings foresee(const struct form *s, const struct action_type *k
 	if (!s->known.is_loose && k->id != ACTION_NOT_COMING && k->id != ACTION_EDITED
 	    && !is_for_spare_disk(s, k) && (form_life(s) || s->known.is_new))
 		warnings_foresee(&w, form_life(s), s->member, action_kind(k));
+	if (is_here(s))
+		w.text[WARNING_NOT_ARRIVED] = NULL;
 	return w;
 }
 
-struct action_advice action_check(const struct form *device, enum action_id id)
+static struct action_advice check(const struct form *device, const struct action_type *k)
 {
-	const struct action_type *k = action_get(id);
 	struct buffer reason = { .max = FORM_LINE_MAX };
 	struct action_advice advice = { .is_offered = is_offered(device, k)
 						      || is_for_spare_disk(device, k),
@@ -396,5 +425,24 @@ struct action_advice action_check(const struct form *device, enum action_id id)
 	}
 	snprintf(advice.reason, sizeof advice.reason, "%s", text_end(&reason));
 	buffer_clear(&reason);
+	return advice;
+}
+
+/* The rules take a device to be here if it was sent here, or if somebody has confirmed that. */
+struct action_advice action_check(const struct form *device, enum action_id id)
+{
+	const struct action_type *k = action_get(id);
+	const struct life *l = form_life(device);
+	const bool is_sent = is_sent_here(device);
+	if (!l || kind_movement(action_kind(k)) == MOVEMENT_ARRIVAL || id == ACTION_EDITED
+	    || !(is_sent || stay_is_confirmed(l, NULL, device->member)))
+		return check(device, k);
+	struct form here = *device;
+	here.known.status = status_as_arrived(device->known.status, device->member);
+	struct action_advice advice = check(&here, k);
+	if (is_sent && advice.severity == ADVICE_NONE) {
+		advice.severity = ADVICE_NOTICE;
+		snprintf(advice.reason, sizeof advice.reason, "%s", _(warning_arrival_implied));
+	}
 	return advice;
 }

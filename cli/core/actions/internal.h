@@ -114,6 +114,8 @@ int private_add_remarks(const struct fields *event, struct private_data *out, st
  * request that is closed or has another device. */
 int action_complete_request(const struct selection *a, unsigned device, const struct planning *q,
 			    struct fields *out, struct fault *f);
+/* Adds the situation of the request that a statement names with `need`. */
+int action_take_request(const struct planning *q, struct fields *out, struct fault *f);
 /* Adds the request, the prescriber, the district and the charter to the fields of a hand-over. */
 int household_give_fields(struct form *s, const struct fields *answers, struct fault *f);
 

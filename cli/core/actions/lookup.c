@@ -128,7 +128,7 @@ int lookup_read_known(const struct query *k, const char *typed, bool french,
 	const struct lives *lives = &k->view.lives;
 	struct buffer text;
 	int rc = 0;
-	*known = (struct form_known){ 0 };
+	*known = (struct form_known){ .is_unchecked = reach_is_here(&k->view.reach) };
 	buffer_init(&text, sizeof known->summary - 1);
 	for (unsigned i = 0; i < lives->count && rc == 0; i++) {
 		if (!life_is_meant(&lives->life[i], typed))

@@ -168,7 +168,13 @@ int plan_give_fields(struct form *s, const struct planning *q, struct fault *f)
 	    && (fields_set(&s->given, "need", request && *request ? request : need, f) < 0
 		|| (k->field && fields_set(&s->given, k->field, k->word, f) < 0)))
 		return -1;
-	return day_apply(s, k, fields_value(q->answers, ANSWER_DAY), f);
+	/* A failed wipe gets today's date rather than wait for a usable one. */
+	const bool is_bad_news = form_is_wipe(action_kind(k))
+				 && statement_is_failure(fields_text(q->answers, "result"));
+	if (day_apply(s, k, fields_value(q->answers, ANSWER_DAY), f) == 0)
+		return 0;
+	s->is_today = is_bad_news;
+	return is_bad_news ? 0 : -1;
 }
 
 static int make_stated(struct selection *a, struct form *s, const struct planning *q,
@@ -226,8 +232,11 @@ static int plan_statement(struct selection *s, unsigned device, struct planning 
 		form->known.status.type = selection_device_type(form, &a->description);
 	}
 	form->known.status.type = selection_device_type(form, &a->fields);
-	const bool has_answers = !q.type || fields_value(&a->fields, "need")
-				 || action_complete_request(s, device, &q, &answers, f) == 0;
+	const bool has_answers = !q.type
+				 || (fields_value(&a->fields, "need")
+					     ? action_take_request(&q, &answers, f)
+					     : action_complete_request(s, device, &q, &answers, f))
+					    == 0;
 	q.answers = &answers;
 	const bool is_planned = has_answers && fields_copy(&stated, &a->fields, f) == 0
 				&& make_removal(s, form, &q, &stated, f) == 0

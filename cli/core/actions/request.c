@@ -93,6 +93,39 @@ static bool names_other(const struct fields *answers, const struct action_type *
 	return k->hands_over && *person && *promised && !name_is_similar(promised, person);
 }
 
+/* Removes the answers that a form has proposed from the request. The situation stays, because the
+ * user has had to see it. */
+static int withdraw_request(const struct request *r, const struct action_type *k,
+			    struct fields *answers, struct fault *f)
+{
+	struct fields proposed = {};
+	const int rc = fields_value(answers, ANSWER_REQUEST)
+			       ? action_answer_request(r, k, &proposed, f)
+			       : 0;
+	fields_drop(&proposed, "public");
+	for (const struct field *one = proposed.at; one < proposed.at + proposed.count; one++) {
+		if (!strcmp(fields_text(answers, one->name), one->value))
+			fields_drop(answers, one->name);
+	}
+	fields_clear(&proposed);
+	return rc;
+}
+
+int action_take_request(const struct planning *q, struct fields *out, struct fault *f)
+{
+	const char *need = fields_text(q->answers, "need");
+	struct request r;
+	const bool is_for_household = *need && q->type->takes_request && q->type->hands_over
+				      && word_value(&trac__recipient_type__descriptor,
+						    fields_text(q->answers, "recipient_type"))
+						 != TRAC__RECIPIENT_TYPE__INTERMEDIARY;
+	const int found = is_for_household ? batch_read_request(q->batch, need, &r, f) : 0;
+	if (found <= 0 || names_other(q->answers, q->type, &r) || !r.first.public)
+		return found < 0 ? -1 : 0;
+	return fields_add(out, "public", word_of(&trac__public__descriptor, r.first.public, false),
+			  f);
+}
+
 int action_complete_request(const struct selection *a, unsigned device, const struct planning *q,
 			    struct fields *out, struct fault *f)
 {
@@ -117,9 +150,10 @@ int action_complete_request(const struct selection *a, unsigned device, const st
 				  && word_value(&trac__recipient_type__descriptor,
 						fields_text(out, "recipient_type"))
 					     == TRAC__RECIPIENT_TYPE__INTERMEDIARY;
-	/* A statement that names somebody else meets no request, and the rules question it. */
-	if (!code && q->action->source != FROM_FORM && !is_entrusted && names_other(out, k, &r))
-		return 0;
+	/* A hand-over that names somebody else meets no request, and the rules question it. */
+	if ((code ? request_is_promised(&r, form_life(s)) : q->action->source != FROM_FORM)
+	    && !is_entrusted && names_other(out, k, &r))
+		return withdraw_request(&r, k, out, f);
 	/* The answers for a tray are for its devices that have no request. */
 	if (!code && !is_entrusted && *r.text[REQUEST_PERSON])
 		fields_drop(out, ANSWER_PERSON);

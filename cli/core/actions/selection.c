@@ -171,14 +171,17 @@ const Trac__Event *selection_find_event(const struct form *s, const uint8_t id[E
 
 /* --- the questions --- */
 
-/* A device that will not come has the donor of its announcement. */
-static void give_up(struct form *s, const struct action_type *k)
+/* A device that will not come cites its shipment, or has the donor of its announcement. Returns the
+ * kind of that event. */
+static const struct kind *give_up(struct form *s, const struct action_type *k)
 {
 	const char *type = word_of(&trac__donor_type__descriptor, (int)s->known.place.donor_type,
 				   false);
 	struct fault ignored; /* An incomplete event is refused later. */
 	s->has_no_questions = true;
 	fields_set(&s->given, k->field, k->word, &ignored);
+	if (*s->known.place.shipment)
+		return kind_by_tag(TRAC__EVENT__BODY_TRANSFER_RECEIVED);
 	fields_set(&s->given, "origin", "external", &ignored);
 	if (type)
 		fields_set(&s->given, "donor_type", type, &ignored);
@@ -189,6 +192,7 @@ static void give_up(struct form *s, const struct action_type *k)
 			   &ignored);
 	if (*s->known.place.donor)
 		fields_set(&s->given, "donor", s->known.place.donor, &ignored);
+	return action_kind(k);
 }
 
 bool action_choose(struct selection *a, struct form *s, const struct action_type *k)
@@ -207,10 +211,11 @@ bool action_choose(struct selection *a, struct form *s, const struct action_type
 	if (k->id == ACTION_RESET)
 		fields_set(&s->given, k->field, k->word, &ignored);
 	if (k->id == ACTION_NOT_COMING)
-		give_up(s, k);
+		kind = give_up(s, k);
 	form_choose(s, kind, &a->notes);
 	if (k->id == ACTION_ARRIVED && s->kind != kind)
-		fields_set(&s->given, "origin", "network", &ignored);
+		fields_set(&s->given, s->known.is_loose ? "donor_type" : "origin",
+			   s->known.is_loose ? "refurbisher" : "network", &ignored);
 	return form_is_ready(s);
 }
 

@@ -276,18 +276,30 @@ static bool is_cut_off(const struct selection *a)
 	return is;
 }
 
+/* An arrival that is typed late replaces the one that work on the device has implied. */
+static void cite_estimated_shipment(struct form *form)
+{
+	const struct life *l = form_life(form);
+	const struct life_input *estimate = l ? life_estimated_arrival(l, form->member) : NULL;
+	if (estimate && estimate->event->transfer_received->shipment.len == EVENT_ID_SIZE)
+		hex_write(form->known.place.shipment,
+			  estimate->event->transfer_received->shipment.data, EVENT_ID_SIZE);
+}
+
 static int choose_kind(struct selection *a, struct form *form, const struct planning *q,
 		       const struct fields *stated, struct fault *f)
 {
 	const struct kind *kind = action_kind(q->type);
 	buffer_reset(&a->notes);
+	if (kind->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		cite_estimated_shipment(form);
 	if (!action_choose(a, form, q->type))
 		return fault_set(f, FAULT_INPUT,
 				 form->known.is_loose
 					 ? _("\"%s\" does not apply to %s, which is a loose disk")
 					 : _("\"%s\" does not apply to %s, which is a device"),
 				 q->action->word, form->typed);
-	if (form->known.is_loose)
+	if (form->known.is_loose || q->type->id == ACTION_NOT_COMING)
 		return 0;
 	/* A device from a workshop that recorded no shipment is recorded as received. */
 	if (kind->tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED || fields_value(stated, "shipment"))
@@ -301,7 +313,7 @@ static int choose_kind(struct selection *a, struct form *form, const struct plan
 		return 0;
 	return fault_set(f, FAULT_INPUT,
 			 "no shipment of %s is known here. If it came from another workshop, run: "
-			 "trac record received %s origin=network",
+			 "trac record received %s origin=network date=DATE",
 			 form->typed, form->typed);
 }
 

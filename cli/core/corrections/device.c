@@ -524,7 +524,8 @@ void edit_close(struct edit *e)
 {
 	selection_clear(&e->other);
 	json_decref(e->effects);
-	e->effects = NULL;
+	json_decref(e->reports);
+	e->effects = e->reports = NULL;
 }
 
 int edit_check(const struct edit *e, const struct fields *answers, struct fault *f)

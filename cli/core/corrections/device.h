@@ -50,6 +50,7 @@ struct edit {
 	enum edit_field number;        /* EDIT_IMEI if the IMEI changes, else EDIT_SERIAL */
 	struct selection other;        /* owned; the lookup of the new number or maker */
 	bool joins;      /* Another device has that number, so the user must confirm. */
+	json_t *reports; /* owned; see struct move */
 	json_t *effects; /* owned; as in a batch, after edit_try() or edit_record() */
 	/* The caller may set these two. edit_try() confirms the contradictions that it lists.
 	 * edit_record() clears `no_names` if it copies events, because their other texts may be

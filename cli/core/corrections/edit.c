@@ -170,7 +170,7 @@ static void list_kept_reports(const struct edit *e, struct correction_result *r)
 	char reference[REFERENCE_MAX];
 	for (const struct life_line *line = m.first; edit_moves_events(e) && line < m.end; line++) {
 		const struct life_input *at = line->input;
-		if (move_choice_of(&m, line) == MOVE_NEVER || !move_cites_report(at->event))
+		if (move_choice_of(&m, line) != MOVE_ON_REQUEST || !move_cites_report(at->event))
 			continue;
 		result_add_effect(
 			r, e->present.of[e->number], "report_kept",

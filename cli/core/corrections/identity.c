@@ -6,8 +6,10 @@
  * identifiers are then linked. A link is refused if the old number may belong to a real device,
  * which it would merge with this one. Each workshop must then move its own events, in their order.
  */
+#include <ctype.h>
 #include <string.h>
 
+#include "cli/core/attachments/attachments.h"
 #include "cli/core/corrections/internal.h"
 #include "proto/event/check.h"
 #include "proto/event/keys.h"
@@ -43,7 +45,9 @@ struct ident identity_new(const struct edit *e, const struct form *s)
 
 struct move edit_move(const struct edit *e, const struct form *s)
 {
-	return move_begin(form_life(s), s->member, e->answers);
+	struct move m = move_begin(form_life(s), s->member, e->answers);
+	m.reports = e->reports;
+	return m;
 }
 
 bool edit_replaces_number(const struct edit *e)
@@ -172,6 +176,44 @@ static bool is_work_of_holders(const struct life *other, const struct life *own)
 	return true;
 }
 
+static bool has_word(const struct buffer *file, const char *word)
+{
+	const uint8_t *end = file->data + file->used;
+	const size_t size = strlen(word);
+	for (const uint8_t *at = file->data; (at = memmem(at, (size_t)(end - at), word, size));
+	     at++) {
+		if ((at == file->data || !isalnum(at[-1]))
+		    && (at + size == end || !isalnum(at[size])))
+			return true;
+	}
+	return false;
+}
+
+/* Somebody has assigned such a report to the mistyped number, although its tool read the right one.
+ * A file that cannot be read leaves its event where it is. */
+static void find_reports(struct edit *e, const struct form *s)
+{
+	const struct life *l = form_life(s);
+	char id[2 * EVENT_ID_SIZE + 1];
+	struct fault ignored;
+	struct client c = { .fd = -1 };
+	e->reports = json_object();
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		const Trac__Event *event = line->input->event;
+		struct buffer file = { .max = ATTACHMENT_BYTES_MAX };
+		if (!move_cites_report(event) || !line_stands(line)
+		    || strcmp(line->input->author, s->member) != 0
+		    || (c.fd < 0 && client_open(&c, e->act->context.home, &ignored) < 0))
+			continue;
+		hex_write(id, event->id.data, EVENT_ID_SIZE);
+		if (attach_read(&c, event_cited_report(event)->data, &file, &ignored) == 0
+		    && has_word(&file, identity_new(e, s).value))
+			json_object_set_new(e->reports, id, json_true());
+		buffer_clear(&file);
+	}
+	client_close(&c);
+}
+
 int identity_look_up(struct edit *e, struct fault *f)
 {
 	const struct form *s = e->act->device;
@@ -181,7 +223,9 @@ int identity_look_up(struct edit *e, struct fault *f)
 	if (*e->wanted.of[e->number] && look_up_number(e, f) < 0)
 		return -1;
 	const bool is_renumbered = e->changed[e->number];
-	if (!is_renumbered)
+	if (is_renumbered)
+		find_reports(e, s);
+	else
 		selection_clear(&e->other);
 	if (!is_renumbered && identity_change(e, s) != IDENTITY_KEPT) {
 		const struct ident serial = identity_new(e, s);

@@ -104,6 +104,14 @@ static bool is_link_of_stay(const Trac__IdentityLinked *link)
 	       && (link->n_evidence == 1 || link->a->kind != link->b->kind);
 }
 
+static bool has_new_number(const struct move *m, const Trac__Event *e)
+{
+	char id[2 * EVENT_ID_SIZE + 1] = "";
+	if (e->id.len == EVENT_ID_SIZE)
+		hex_write(id, e->id.data, EVENT_ID_SIZE);
+	return json_object_get(m->reports, id);
+}
+
 enum move_choice move_choice_of(const struct move *m, const struct life_line *line)
 {
 	const Trac__Event *e = line->input->event;
@@ -119,7 +127,8 @@ enum move_choice move_choice_of(const struct move *m, const struct life_line *li
 	if (e->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED
 	    && !is_link_of_stay(e->identity_linked))
 		return MOVE_NEVER;
-	if (line < m->first || line >= m->end || event_reports_missing(e) || move_cites_report(e))
+	if (line < m->first || line >= m->end || event_reports_missing(e)
+	    || (move_cites_report(e) && !has_new_number(m, e)))
 		return MOVE_ON_REQUEST;
 	return m->is_ambiguous && !move_is_arrival(line, m->member) ? MOVE_ON_REQUEST
 								    : MOVE_BY_DEFAULT;

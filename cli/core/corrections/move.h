@@ -5,6 +5,8 @@
 #ifndef TRAC_CORRECTIONS_MOVE_H
 #define TRAC_CORRECTIONS_MOVE_H
 
+#include <jansson.h>
+
 #include "cli/core/fields/fields.h"
 #include "proto/history/history.h"
 
@@ -23,6 +25,7 @@ struct move {
 	const struct life_line *first, *end; /* the lines of its stay */
 	/* Another device with this number was already here, so later events may be about either. */
 	bool is_ambiguous;
+	const json_t *reports; /* the ids of the events whose report has the new number, as keys */
 	const struct life_line *only; /* If it is set, only the action of this event moves. */
 };
 struct move move_begin(const struct life *l, const char *member, const struct fields *answers);

@@ -265,7 +265,8 @@ void form_set_disk(struct form *form, const char *type)
 bool form_kind_fits(const struct form *form, const struct kind *k)
 {
 	if (form->known.is_loose)
-		return form_is_of_disk(k) || k->tag == TRAC__EVENT__BODY_TRANSFER_SENT;
+		return form_is_of_disk(k) || k->tag == TRAC__EVENT__BODY_TRANSFER_SENT
+		       || k->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED;
 	return k->tag != TRAC__EVENT__BODY_MEDIUM_RECEIVED || form->known.is_new;
 }
 
@@ -286,7 +287,9 @@ bool form_choose(struct form *form, const struct kind *k, struct buffer *notes)
 	/* The shipment of a loose disk is a removal with a recipient. */
 	if (form->known.is_loose && k->tag == TRAC__EVENT__BODY_TRANSFER_SENT)
 		form->kind = kind_by_tag(TRAC__EVENT__BODY_MEDIUM_REMOVED);
-	if (k->tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED || *form->known.place.shipment)
+	if (form->known.is_loose && k->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		form->kind = kind_by_tag(TRAC__EVENT__BODY_MEDIUM_RECEIVED);
+	if (form->kind->tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED || *form->known.place.shipment)
 		return true;
 	form->kind = kind_by_tag(TRAC__EVENT__BODY_RECEIVED);
 	if (form_is_elsewhere(form))

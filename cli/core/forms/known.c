@@ -90,7 +90,6 @@ static void learn_announcement(struct form_known *k, const Trac__Event *e)
 
 void form_known_read(struct form_known *k, const struct lives *all, const struct life *l)
 {
-	bool refused;
 	k->status = device_status(all, l);
 	k->is_phone = life_is_phone(l);
 	k->place.is_given_up = life_is_given_up(l);
@@ -111,7 +110,11 @@ void form_known_read(struct form_known *k, const struct lives *all, const struct
 	for (unsigned i = 0; i < l->ident_count; i++)
 		k->is_tagged |= l->ident[i].kind == TRAC__IDENTIFIER_KIND__ASSET_TAG;
 	form_read_disks(k, l);
-	const struct life_line *shipment = life_limbo(l, &refused);
+	bool is_refused;
+	const struct life_line *shipment = life_limbo(l, &is_refused);
+	shipment = shipment ? shipment : life_open_shipment(l);
+	k->place.is_sent_back = is_refused;
+	k->place.is_missing = life_is_reported_missing(l);
 	if (shipment && shipment->input->event->id.len == EVENT_ID_SIZE)
 		hex_write(k->place.shipment, shipment->input->event->id.data, EVENT_ID_SIZE);
 }

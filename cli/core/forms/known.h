@@ -43,6 +43,7 @@ struct form_place {
 	char last_holder[MEMBER_NAME_MAX + 1]; /* also after the device has left */
 	char disk_holder[MEMBER_NAME_MAX + 1]; /* the member that holds the loose disk */
 	char shipment[2 * EVENT_ID_SIZE + 1];  /* the id of that transfer */
+	bool is_sent_back, is_missing;         /* what its addressee has reported instead */
 	bool is_reserved;
 	char donor[TEXT_MAX + 1]; /* the donor that announced the device, until it arrives */
 	Trac__DonorType donor_type;
@@ -60,6 +61,7 @@ struct form_known {
 	bool is_part;        /* the identifier is that of a part, such as a disk */
 	bool is_loose;       /* the part is a disk outside any device */
 	bool is_new;         /* no event mentions the identifier */
+	bool is_unchecked;   /* no hub has answered */
 	bool is_device;      /* the user has stated that the new item is not a disk */
 	struct fields ident; /* owned; the fields that identify it in an event */
 	uint32_t mark;       /* changes with each event of the device */

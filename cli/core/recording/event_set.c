@@ -233,6 +233,15 @@ struct span event_set_find_unsent(const struct event_set *s, const uint8_t id[EV
 								 : (struct span){ NULL, 0 };
 }
 
+static int add_unless_known(struct event_set *s, const struct life_input *input, struct fault *f)
+{
+	const ProtobufCBinaryData *id = &input->event->id;
+	const struct item *known = id->len == EVENT_ID_SIZE
+					   ? find_by_id(s, id->data, input->author, input->index)
+					   : NULL;
+	return known && known->input.index == input->index ? 0 : add(s, input, f);
+}
+
 static int add_recorded(struct event_set *s, const struct view *v, struct fault *f)
 {
 	member_log_release(s->members);
@@ -240,12 +249,7 @@ static int add_recorded(struct event_set *s, const struct view *v, struct fault 
 	s->reach = v->reach;
 	const size_t before = s->items.used;
 	for (const struct life_input *input = v->input; input < v->input + v->count; input++) {
-		const ProtobufCBinaryData *id = &input->event->id;
-		const struct item *known = id->len == EVENT_ID_SIZE
-						   ? find_by_id(s, id->data, input->author,
-								input->index)
-						   : NULL;
-		if ((!known || known->input.index != input->index) && add(s, input, f) < 0)
+		if (add_unless_known(s, input, f) < 0)
 			return -1;
 	}
 	if (s->items.used > before)
@@ -429,13 +433,42 @@ void event_set_outdate(struct event_set *s)
 	readings_clear(&s->readings);
 }
 
+/* A workshop that awaits its admission cannot verify a lookup, but trusts its own log. */
+static int add_own(struct event_set *s, const struct query_request *list, struct fault *f)
+{
+	Trac__OwnEventsRequest q = TRAC__OWN_EVENTS_REQUEST__INIT;
+	Trac__Request request = TRAC__REQUEST__INIT;
+	q.n_device = list->count;
+	q.device = (char **)list->list;
+	request.body_case = TRAC__REQUEST__BODY_OWN_EVENTS;
+	request.own_events = &q;
+	Trac__Reply *r = client_answer(list->client, &request, TRAC__REPLY__BODY_OWN_EVENTS, f);
+	int rc = r ? 0 : -1;
+	for (size_t i = 0; rc == 0 && i < r->own_events->n_event && i < r->own_events->n_index;
+	     i++) {
+		const ProtobufCBinaryData bytes = r->own_events->event[i];
+		Trac__Event *e = event_open((struct span){ bytes.data, bytes.len }, f);
+		const struct life_input input = { e, s->member, 1, r->own_events->index[i],
+						  .valid = true };
+		rc = e ? add_unless_known(s, &input, f) : 0;
+		unpack_free(e);
+	}
+	unpack_free(r);
+	readings_drop_all(&s->readings);
+	return rc;
+}
+
 static int send_lookup(struct event_set *s, const struct query_request *request, struct fault *f)
 {
 	struct query q;
 	int rc = query_run(&q, request, f);
 	s->awaits_admission = rc < 0 && query_awaits_admission(&q, f);
-	if (rc == 0)
+	if (s->awaits_admission)
+		rc = add_own(s, request, f);
+	else if (rc == 0)
 		rc = add_recorded(s, &q.view, f);
+	if (!request->is_local)
+		s->lacks_hubs = s->awaits_admission || reach_is_here(&q.view.reach);
 	query_clear(&q);
 	if (rc < 0) {
 		hashtable_clear(&s->asked_here);

@@ -23,7 +23,8 @@ struct event_set {
 	struct member_log *members; /* of the last lookup, or NULL */
 	const char *member;         /* Histories prefer its version of a disputed device. */
 	struct reach reach;         /* of the last lookup */
-	bool awaits_admission;      /* That is why the last lookup has failed. */
+	bool awaits_admission;      /* The set therefore has only the events of this node. */
+	bool lacks_hubs;            /* None has answered the last question to them. */
 	/* The identifiers for which the set has the events of this node, and those of the hubs. */
 	struct hashtable asked_here, asked_hubs;
 	struct readings readings;

@@ -239,7 +239,7 @@ int batch_look(struct batch *b, const char *identifier, struct view *v, struct f
 	if (b->is_offline)
 		return 0;
 	if (histories_prepare(b, identifier, true, f) < 0)
-		return set->awaits_admission ? 0 : -1;
+		return -1;
 	*v = (struct view){ .reach = set->reach, .home = b->client.home };
 	event_set_fold(set, identifier, EVENT_SET_ALL, &v->history);
 	return view_adopt_history(v, identifier, set->members, f);

@@ -2,16 +2,29 @@
 #ifndef TRAC_RECORDING_INTERNAL_H
 #define TRAC_RECORDING_INTERNAL_H
 
+#include "cli/core/output/lang.h"
 #include "cli/core/recording/event_set.h"
 #include "cli/core/recording/recording.h"
+
+/* Advice has this placeholder for the reason of a return. */
+#define REASON_UNKNOWN "REASON"
 
 /* What the rules have found about one event. */
 struct finding {
 	struct warnings warnings;
-	uint64_t inherited;    /* the warnings that the event which it replaces had too */
+	uint64_t excused;      /* the warnings that need no confirmation, or no second one */
 	bool is_retry;         /* An earlier event has its id. */
 	bool misses_indicator; /* The hand-over would count in I03 if the device were declared. */
-	const char *reason;    /* the word for a return that would fit the history, or NULL */
+	const char *reason;    /* the reason of the return that is missing, or NULL */
+	/* The later arrival of the same stay, one of whose dates is wrong. Both may be "". */
+	char arrival[REFERENCE_MAX], arrival_day[TIME_TEXT];
+	/* The shipment whose arrival the event is or implies, and the estimate that this
+	 * replaces. */
+	uint8_t shipment[EVENT_ID_SIZE], estimate[EVENT_ID_SIZE];
+	bool replaces_estimate;
+	/* A recorded event with the same values, and whether the event is known to repeat it. */
+	uint8_t twin[EVENT_ID_SIZE];
+	bool has_twin, is_replayed;
 	char nearest[3 * (MEMBER_NAME_MAX + 2)]; /* the members that an unknown addressee may be */
 	char similar[TEXT_MAX + 1]; /* the number that was probably meant for the device */
 	char owner[TEXT_MAX + 1];   /* the other device in which its disk is recorded */
@@ -58,6 +71,10 @@ struct batch_queue {
 	char agreement[TEXT_MAX + 1]; /* the last one that was added to the menus */
 	struct buffer busy_devices;   /* see household_next_ms() */
 	unsigned suggestions;
+	json_t *unwiped;      /* the numbers of the devices that await a wipe; NULL until needed */
+	json_t *waiting_rows; /* for each identifier, the kind and the day of its rows in review */
+	json_t *replayed;     /* the ids of the recorded events that lines have repeated, as keys */
+	json_t *changed;      /* the identifiers of the new events, as keys */
 };
 
 /* --- queue.c --- */
@@ -221,8 +238,10 @@ bool kind_is_judged(const struct kind *k);
 int judge_event(struct batch *b, unsigned position, struct fault *f);
 /* Returns the current stay of a part, if it is a disk in that device, or else NULL. */
 const struct stay *disk_stay_in(const struct part_life *part, int device);
-/* Returns the word for the usual reason why such a device comes back, or NULL if it cannot. */
-const char *status_usual_return(const struct device_status *s);
+/* Returns the reason with which such a device comes back, REASON_UNKNOWN, or NULL if it cannot. */
+const char *status_return_reason(const struct device_status *s);
+/* Returns true if such an event shows that a workshop has the device. */
+bool kind_needs_device(const struct kind *k);
 /* Returns true if this line is a departure, and the device leaves again without having come
  * back. */
 bool warnings_leaves_again(const struct life *l, const struct life_line *line);
@@ -237,8 +256,8 @@ bool warnings_lacks_arrival(const struct life *l, const struct life_line *own, c
 extern const char warning_not_arrived[], warning_not_checked[];
 /* Adds the warnings that follow from the notes of the new event in the history. */
 void warnings_add_disputes(struct warnings *w, unsigned notes);
-/* Adds a warning if the reason of a return is untrue for the status before it. Returns the true
- * reason if that is known, or NULL. */
+/* Adds a warning if the reason of a return is untrue for the status before it. It then returns
+ * status_return_reason(). */
 const char *warnings_add_reason(struct warnings *w, const struct device_status *device,
 				Trac__ReturnReason reason);
 /* `broken` is the result of obligations_broken_by(). */
@@ -246,6 +265,43 @@ void warnings_add_obligations(struct warnings *w, unsigned broken);
 /* Returns true if a waiting event repeats the latest action of its day. `l` may be NULL. */
 bool repetition_find(const struct batch *b, unsigned position, const struct lives *all,
 		     const struct life *l, const struct life_input *input);
+
+/* Looks for a recorded event that a line may repeat. */
+int repetition_find_twin(struct batch *b, unsigned position, const struct life *l, struct fault *f);
+/* Makes the waiting event a retry of that one. */
+void repetition_adopt_twin(struct batch *b, unsigned position);
+
+/* --- stay.c and implied_arrival.c --- */
+
+/* Returns the next movement of the device if it is an arrival at the same workshop, or NULL. */
+const struct life_line *stay_next_arrival(const struct life *l, const struct life_line *line);
+/* Returns true if the line is an arrival, and another follows although the device has not left. */
+bool stay_arrives_twice(const struct life *l, const struct life_line *line);
+/* Returns true if the member has declared the device refurbished since it was last examined. */
+bool stay_has_declaration(const struct life *l, const char *member);
+/* Returns true if the line is about a disk that has left the device. */
+bool line_is_of_spare(const struct life *l, const struct life_line *line);
+/* Appends the arrivals that the judged events imply. */
+int implied_arrivals_add(struct batch *b, struct fault *f);
+
+/* --- borrower.c --- */
+
+/* Sets *out to a copy of a hand-over of this workshop, with its recipient if that is known. */
+int hand_over_read_whole(const struct batch *b, const struct life_input *input, Trac__Event **out,
+			 struct fault *f);
+/* Warns of a hand-over of a lent device to another person. */
+int borrower_judge(struct batch *b, unsigned position, const struct life *before, struct fault *f);
+
+/* --- backlog.c --- */
+
+void backlog_add_event_keys(const Trac__Event *e, json_t *keys);
+/* Does for a refused event what backlog_hold() does for a row. */
+void backlog_hold_event(struct batch *b, const struct queued_event *one);
+/* Returns true if the event must wait behind a row about its device. */
+bool backlog_holds_back(const struct batch *b, const struct queued_event *one,
+			const struct life *l);
+/* Fails if a hand-over waits, and the inbox has a failed wipe that is not recorded. */
+int backlog_check_inbox(const struct batch *b, struct fault *f);
 
 /* --- typed_numbers.c --- */
 

@@ -9,10 +9,19 @@
 #include "proto/event/check.h"
 #include "proto/event/fact.h"
 #include "proto/event/keys.h"
+#include "proto/event/law.h"
+#include "proto/members/member.h"
 #include "proto/redaction/erases.h"
 #include "proto/verdict/verdict.h"
 
 #define NEAREST_MAX 3
+
+/* Each of these says that the device is not here. */
+#define WARNINGS_OF_ABSENCE \
+	(WARNING_BIT(WARNING_ALREADY_GONE) | WARNING_BIT(WARNING_HELD_ELSEWHERE) \
+	 | WARNING_BIT(WARNING_NEVER_RECEIVED) | WARNING_BIT(WARNING_NOT_ARRIVED) \
+	 | WARNING_BIT(WARNING_NOT_COUNTED) | WARNING_BIT(WARNING_DISPUTED) \
+	 | WARNING_BIT(WARNING_OTHER_MAKER))
 
 /* One event that is being judged. */
 struct trial {
@@ -29,6 +38,8 @@ struct trial {
 	bool is_of_spare;  /* It is about a disk that has left the device. */
 	bool lacks_arrival;
 	bool is_donation;
+	bool is_confirmed;                     /* Somebody has confirmed that the device is here. */
+	const struct life_input *next_arrival; /* It follows the event without a departure. */
 };
 
 bool kind_is_judged(const struct kind *k)
@@ -100,6 +111,15 @@ static void find_nearest(const struct batch *b, const char *name, struct finding
 	}
 }
 
+static bool is_title(const struct registry *all, const char *name)
+{
+	for (unsigned i = 0; i < registry_count(all); i++) {
+		if (member_has_title(registry_member(all, i), name))
+			return true;
+	}
+	return false;
+}
+
 /* An organisation's number names no member. A standalone workshop knows no other member. */
 static void check_addressee(const struct batch *b, struct finding *found, const char *name)
 {
@@ -111,7 +131,8 @@ static void check_addressee(const struct batch *b, struct finding *found, const 
 	if (m && !member_may_link(m)) {
 		found->warnings.text[WARNING_REVOKED_RECIPIENT] =
 			N_("the addressee has left the network, and cannot record the arrival");
-	} else if (!m && registry_count(members->registry) > 1 && !is_number && !alias_is(name)) {
+	} else if (!m && registry_count(members->registry) > 1 && !is_number && !alias_is(name)
+		   && !is_title(members->registry, name)) {
 		found->warnings.text[WARNING_UNKNOWN_RECIPIENT] =
 			N_("no member has the addressee's name, so nobody can record the arrival");
 		char folded[TEXT_MAX + 1];
@@ -169,13 +190,76 @@ static void check_replaced_number(const struct trial *t, const struct life *l)
 
 /* --- the history with the event --- */
 
-static bool is_of_spare(const struct life *l, const struct life_line *line)
+static void cite_arrival(const struct trial *t, const struct life_input *arrival)
 {
-	for (const struct disk_entry *d = l->disk; d < l->disk + l->disk_count; d++) {
-		if (d->by == line && d->place > DISK_DISPLACED)
+	const Trac__Event *e = arrival->event;
+	date_text(e->time_ms, event_zone(e), false, t->found->arrival_day);
+	if (arrival->index < INDEX_PENDING)
+		member_reference(arrival->author, arrival->epoch, arrival->index,
+				 t->found->arrival);
+}
+
+static bool is_estimate(const struct life_input *arrival)
+{
+	return arrival && arrival->event->estimated
+	       && arrival->event->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED;
+}
+
+static void replace_estimate(const struct trial *t, const struct life_input *estimate)
+{
+	t->found->replaces_estimate = true;
+	memcpy(t->found->estimate, estimate->event->id.data, EVENT_ID_SIZE);
+}
+
+/* Returns true if the event is the arrival that was only estimated, and is not later than that. */
+static bool check_estimate(const struct trial *t, const struct life *l)
+{
+	Trac__Event *e = t->one->event;
+	const struct life_input *estimate = life_estimated_arrival(l, t->batch->member);
+	if (e->body_case != TRAC__EVENT__BODY_TRANSFER_RECEIVED
+	    || e->transfer_received->shipment.len != EVENT_ID_SIZE)
+		return false;
+	memcpy(t->found->shipment, e->transfer_received->shipment.data, EVENT_ID_SIZE);
+	if (!estimate || estimate == t->input || t->is_replacement)
+		return false;
+	if (event_day(e) > event_day(estimate->event)) {
+		t->found->warnings.text[WARNING_ALREADY_HERE] =
+			N_("earlier work has already recorded its arrival");
+		return false;
+	}
+	if (order_compare(t->input, estimate) > 0) {
+		e->time_ms = estimate->event->time_ms;
+		e->recorded_ms = estimate->event->recorded_ms;
+	}
+	replace_estimate(t, estimate);
+	t->found->warnings.text[WARNING_REPEATED] = NULL;
+	return true;
+}
+
+/* Returns true if another workshop's arrival becomes disputed, because this one precedes it. */
+static bool disputes_later_arrival(const struct trial *t)
+{
+	const struct life_line *line;
+	for (unsigned life = 0, n = 0; (line = lives_next(&t->history->lives, &life, &n));) {
+		if (line->notes & NOTE_DISPUTED && line->keeper
+		    && !strcmp(line->keeper, t->batch->member)
+		    && order_compare(line->input, t->input) > 0)
 			return true;
 	}
 	return false;
+}
+
+static void judge_arrival(struct trial *t, const struct life *l, const struct life_line *line)
+{
+	if (check_estimate(t, l))
+		return;
+	if (stay_arrives_twice(l, line)) {
+		t->found->warnings.text[WARNING_ALREADY_HERE] =
+			N_("a later arrival is recorded, and no departure before it");
+		cite_arrival(t, t->next_arrival);
+	} else if (t->is_donation && disputes_later_arrival(t)) {
+		t->notes |= NOTE_DISPUTED;
+	}
 }
 
 static void judge_outcome(struct trial *t, const struct life *l)
@@ -193,7 +277,7 @@ static void judge_outcome(struct trial *t, const struct life *l)
 	if (!l)
 		return;
 	t->is_disk_open = disk_question_is_open(l, line);
-	t->is_of_spare = is_of_spare(l, line);
+	t->is_of_spare = line_is_of_spare(l, line);
 	t->broken = obligations_broken_by(&h->lives, &h->parts, l, line);
 	/* A history that is too long is cut, perhaps before its arrival. */
 	t->lacks_arrival = t->one->event->n_device && h->count < LOOKUP_EVENTS_MAX - 1
@@ -208,6 +292,13 @@ static void judge_outcome(struct trial *t, const struct life *l)
 		w->text[WARNING_LEAVES_AGAIN] =
 			N_("a later departure is already recorded: check the date");
 	check_replaced_number(t, l);
+	const struct life_line *next = stay_next_arrival(l, line);
+	t->next_arrival = next ? next->input : NULL;
+	t->is_confirmed = stay_is_confirmed(l, line, member);
+	if (line_is_arrival(line))
+		judge_arrival(t, l, line);
+	if (backlog_holds_back(t->batch, t->one, l))
+		w->text[WARNING_BEHIND_REVIEW] = N_("an earlier row about it waits in review");
 }
 
 /* --- the history before the event --- */
@@ -278,15 +369,99 @@ static void check_departed(const struct trial *t, const struct life *before,
 	if (t->is_of_spare || (part && !disk_stay_in(part, (int)(before - h->lives.life))))
 		*gone = warnings_concern(t->one->kind) ? *gone : NULL;
 	if (*gone)
-		t->found->reason = status_usual_return(device);
+		t->found->reason = status_return_reason(device);
 }
 
-static bool is_sent_to(const struct life *l, const char *member)
+/* Only its addressee can end a shipment, unless it has refused the device or reported it
+ * missing. */
+static bool takes_back_shipment(const struct trial *t, const struct life *before)
 {
+	const struct member_log *members = t->batch->queue->events.members;
 	bool is_refused;
-	const struct life_line *shipment = l ? life_limbo(l, &is_refused) : NULL;
-	const char *addressee = shipment ? shipment->input->event->transfer_sent->recipient : NULL;
-	return addressee && !is_refused && !strcmp(addressee, member);
+	const struct life_line *sent = before ? life_limbo(before, &is_refused) : NULL;
+	if (!sent || is_refused || life_is_reported_missing(before) || !members
+	    || kind_movement(t->one->kind) != MOVEMENT_ARRIVAL
+	    || strcmp(sent->input->author, t->batch->member) != 0)
+		return false;
+	const char *addressee = sent->input->event->transfer_sent->recipient;
+	return addressee && registry_by_name(members->registry, addressee)
+	       && strcmp(addressee, t->batch->member) != 0;
+}
+
+/* A reservation or a lock may be recorded from afar. */
+static bool is_work_on_device(const struct queued_event *one)
+{
+	const unsigned tag = one->event->body_case;
+	if (tag == TRAC__EVENT__BODY_IDENTIFIED)
+		return !event_is_edit(one->event);
+	return kind_needs_device(one->kind) && kind_movement(one->kind) != MOVEMENT_ARRIVAL
+	       && tag != TRAC__EVENT__BODY_RESERVED && tag != TRAC__EVENT__BODY_LOCKED
+	       && tag != TRAC__EVENT__BODY_UNLOCKED;
+}
+
+static void judge_shipment(const struct trial *t, const struct life_line *shipment)
+{
+	const char **text = t->found->warnings.text;
+	const ProtobufCBinaryData *id = &shipment->input->event->id;
+	if (t->is_donation) {
+		text[WARNING_OPEN_SHIPMENT] = N_(
+			"another workshop has sent it here: record the arrival of that shipment, "
+			"unless a donor has really brought it since");
+		return;
+	}
+	for (enum warning w = 0; w < WARNING_COUNT; w++)
+		text[w] = WARNINGS_OF_ABSENCE & WARNING_BIT(w) ? NULL : text[w];
+	if (!is_work_on_device(t->one) || t->is_replacement || t->batch->options.is_correction
+	    || id->len != EVENT_ID_SIZE || (t->next_arrival && !is_estimate(t->next_arrival)))
+		return;
+	text[WARNING_ARRIVAL_IMPLIED] = warning_arrival_implied;
+	memcpy(t->found->shipment, id->data, EVENT_ID_SIZE);
+	if (t->next_arrival)
+		replace_estimate(t, t->next_arrival);
+}
+
+/* An arrival from a donor cancels an earlier wipe, and follows an earlier departure as a second
+ * stay. Other work only looks odd before it. */
+static void check_before_arrival(const struct trial *t, const struct life *before)
+{
+	const Trac__Event *e = t->one->event;
+	if (!t->next_arrival || is_estimate(t->next_arrival) || !is_work_on_device(t->one)
+	    || e->body_case == TRAC__EVENT__BODY_IDENTIFIED
+	    || e->body_case == TRAC__EVENT__BODY_INTAKE_REFUSED
+	    || (before && life_arrival(before, t->batch->member)))
+		return;
+	const Trac__Event *arrival = t->next_arrival->event;
+	const bool is_lost = warnings_concern(t->one->kind)
+			     || (e->body_case == TRAC__EVENT__BODY_DATA_ERASED
+				 && arrival->body_case != TRAC__EVENT__BODY_TRANSFER_RECEIVED);
+	const enum warning w = warnings_concern(t->one->kind) ? WARNING_NEVER_RECEIVED
+							      : WARNING_NOT_ARRIVED;
+	if (!is_lost && event_day(e) == event_day(arrival))
+		return;
+	t->found->warnings.text[w] = N_("this is dated before its arrival");
+	t->found->excused = is_lost ? t->found->excused & ~WARNING_BIT(w)
+				    : t->found->excused | WARNING_BIT(w);
+	cite_arrival(t, t->next_arrival);
+}
+
+static void add_of_status(const struct trial *t, const struct device_status *device)
+{
+	const char **text = t->found->warnings.text;
+	const struct warnings found = warnings_find(device, t->batch->member, t->one->kind,
+						    t->one->event->made_available);
+	for (enum warning i = 0; i < WARNING_COUNT; i++)
+		text[i] = text[i] ? text[i] : found.text[i];
+}
+
+/* A history cannot show that a device is elsewhere if no other node was asked. */
+static void check_reach(const struct trial *t, const struct device_status *device)
+{
+	const struct event_set *set = &t->batch->queue->events;
+	const bool is_here = device->has_arrived && !strcmp(device->holder, t->batch->member);
+	if ((set->awaits_admission && warnings_concern(t->one->kind))
+	    || (set->lacks_hubs && !is_here && t->batch->options.strictness == REFUSES_NOTICES))
+		t->found->warnings.text[WARNING_NOT_CHECKED] = N_(
+			"no hub has answered, so the events of other workshops were not checked");
 }
 
 static void judge_status(struct trial *t, const struct life *before)
@@ -297,17 +472,23 @@ static void judge_status(struct trial *t, const struct life *before)
 	struct warnings *w = &t->found->warnings;
 	const struct device_status device = before ? device_status(&h->lives, before)
 						   : (struct device_status){ 0 };
-	const struct warnings of_status = warnings_find(&device, member, t->one->kind,
-							e->made_available);
-	for (enum warning i = 0; i < WARNING_COUNT; i++)
-		w->text[i] = w->text[i] ? w->text[i] : of_status.text[i];
+	const struct life_line *shipment = life_awaited_shipment(before, member);
+	const struct device_status assumed = status_as_arrived(device, member);
+	add_of_status(t, &device);
+	if ((shipment || t->is_confirmed) && kind_movement(t->one->kind) != MOVEMENT_ARRIVAL)
+		add_of_status(t, &assumed);
+	if (t->is_confirmed)
+		t->found->excused |= WARNINGS_OF_ABSENCE;
+	if (before && stay_has_declaration(before, member))
+		t->found->excused |= WARNING_BIT(WARNING_NOT_WORKING);
 	/* Only an arrival from a donor begins a new cycle. */
-	if (event_reports_missing(e) || event_is_from_workshop(e))
+	if (event_reports_missing(e)
+	    || (event_is_from_workshop(e) && e->body_case == TRAC__EVENT__BODY_RECEIVED
+		&& !*t->found->arrival_day))
 		w->text[WARNING_ALREADY_HERE] = NULL;
-	if (t->is_donation && is_sent_to(before, member))
-		w->text[WARNING_OPEN_SHIPMENT] = N_(
-			"another workshop has sent it here: record the arrival of that shipment, "
-			"unless a donor has really brought it since");
+	if (takes_back_shipment(t, before))
+		w->text[WARNING_STILL_AWAY] =
+			N_("you have sent it to another workshop, which would no longer await it");
 	if (e->body_case == TRAC__EVENT__BODY_RETURNED)
 		t->found->reason = warnings_add_reason(w, &device, e->returned->reason);
 	check_departed(t, before, &device);
@@ -330,6 +511,10 @@ static void judge_status(struct trial *t, const struct life *before)
 				  || w->text[WARNING_ALREADY_GONE];
 	if (t->lacks_arrival && !is_explained && !t->is_of_spare)
 		w->text[WARNING_NOT_ARRIVED] = warning_not_arrived;
+	if (shipment)
+		judge_shipment(t, shipment);
+	check_before_arrival(t, before);
+	check_reach(t, &device);
 }
 
 /* --- both --- */
@@ -370,16 +555,20 @@ static int hold_trial(struct trial *t, uint32_t limit, struct fault *f)
 										 : nullptr;
 		t->found->is_retry = t->input->index != INDEX_PENDING + number;
 		judge_outcome(t, l);
+		if (l && b->options.skips_repeats && t->position < b->count && !t->is_replacement)
+			rc = repetition_find_twin(b, t->position, l, f);
 		if (first) {
 			find_earlier(&with, t->input, &before);
 			t->history = &before;
 		}
 		l = first ? find_life(&before.lives, first) : nullptr;
 		judge_status(t, l);
-		if (t->position < b->count && !t->one->context.keeps_request)
+		if (rc == 0 && t->position < b->count && !t->one->context.keeps_request)
 			rc = requests_judge(b, t->position, l, f);
 		if (rc == 0 && t->position < b->count)
-			rc = replacement_judge(b, t->position, l, f);
+			rc = replacement_judge(b, t->position, l, f) < 0
+				     ? -1
+				     : borrower_judge(b, t->position, l, f);
 	}
 	t->history = nullptr;
 	history_clear(&before);
@@ -404,21 +593,24 @@ static int find_inherited(struct batch *b, const uint8_t *target, struct finding
 			     ? -1
 			     : hold_trial(&t, b->queue->first_unsent, f);
 	}
-	found->inherited |= warnings_set(&earlier.warnings);
+	found->excused |= warnings_set(&earlier.warnings);
 	history_clear(&v.history);
 	return rc;
 }
 
-/* A row of an earlier loan has its return too, which is added after the departure. */
-static int check_later_return(const struct trial *t, struct fault *f)
+/* The row of an earlier stay or loan also has its end, which is added after its beginning. */
+static int check_whole_row(const struct trial *t, struct fault *f)
 {
 	struct batch *b = t->batch;
 	const uint32_t limit = b->queue->first_unsent + batch_action_end(b, t->position);
 	struct finding whole = { 0 };
-	struct trial again = { b, t->one, t->position, &whole, .is_replacement = true };
+	struct trial again = { b, t->one, b->count, &whole, .is_replacement = true };
 	const int rc = hold_trial(&again, limit, f);
 	if (!whole.warnings.text[WARNING_LEAVES_AGAIN])
 		t->found->warnings.text[WARNING_LEAVES_AGAIN] = NULL;
+	if (!whole.warnings.text[WARNING_ALREADY_HERE]
+	    && batch_action_end(b, t->position) > t->position + 1)
+		t->found->warnings.text[WARNING_ALREADY_HERE] = NULL;
 	return rc;
 }
 
@@ -433,10 +625,11 @@ int judge_event(struct batch *b, unsigned position, struct fault *f)
 							: b->queue->first_unsent + position + 1;
 	if (hold_trial(&t, limit, f) < 0)
 		return -1;
-	if (text[WARNING_LEAVES_AGAIN] && check_later_return(&t, f) < 0)
+	if ((text[WARNING_LEAVES_AGAIN] || (text[WARNING_ALREADY_HERE] && *t.found->arrival_day))
+	    && !b->options.is_correction && check_whole_row(&t, f) < 0)
 		return -1;
-	if (!(t.found->is_retry && one->context.is_report)
-	    && (text[WARNING_NOT_ARRIVED] || text[WARNING_NEVER_RECEIVED]))
+	if (!(t.found->is_retry && one->context.is_report) && !*t.found->arrival_day
+	    && !t.is_confirmed && (text[WARNING_NOT_ARRIVED] || text[WARNING_NEVER_RECEIVED]))
 		numbers_find_similar(b, position);
 	if (!c || warnings_first(&t.found->warnings) == WARNING_COUNT)
 		return 0;

@@ -232,6 +232,8 @@ void batch_refuse(struct batch *b, unsigned at, const struct fault *why)
 	report_refusal(b, first, q->event[at].context.line, *why);
 	if (!b->listener.refused)
 		return;
+	if (b->options.keeps_order)
+		backlog_hold_event(b, &q->event[at]);
 	for (unsigned i = first; i < end; i++) {
 		q->event[i].is_refused = true;
 		event_set_hide(&q->events, batch_id(b, i), q->first_unsent + i);

@@ -1,4 +1,4 @@
-/* Decides whether an action repeats the latest one of its day, with the same values. */
+/* Decides whether an action repeats a recorded one of its day, with the same values. */
 #include <string.h>
 
 #include "cli/core/fields/body.h"
@@ -6,6 +6,7 @@
 #include "proto/calendar/commune.h"
 #include "proto/event/fact.h"
 #include "proto/redaction/recipient.h"
+#include "proto/wire/unpack.h"
 
 /* --- equal values --- */
 
@@ -166,4 +167,73 @@ bool repetition_find(const struct batch *b, unsigned position, const struct live
 	while (details < position && precedes_main(b, position - details - 1))
 		details++;
 	return is_repeated(lines, input, details);
+}
+
+/* --- a line that is sent again --- */
+
+static bool is_same_text(const char *a, const char *b)
+{
+	return a && b ? !strcmp(a, b) : a == b;
+}
+
+/* Returns 1 if a recorded hand-over has the same recipient, public and price, 0 if not, or -1. */
+static int has_same_recipient(const struct batch *b, const struct life_input *recorded,
+			      const Trac__Event *e, struct fault *f)
+{
+	Trac__Event *whole;
+	if (hand_over_read_whole(b, recorded, &whole, f) < 0)
+		return -1;
+	const Trac__MadeAvailable *first = whole->made_available, *second = e->made_available;
+	const bool is_same = is_same_text(recipient_name(whole), recipient_name(e))
+			     && first->mode == second->mode && first->public_ == second->public_
+			     && first->price_cents == second->price_cents;
+	unpack_free(whole);
+	return is_same;
+}
+
+/* A line with an id of its own states that it is another event. */
+int repetition_find_twin(struct batch *b, unsigned position, const struct life *l, struct fault *f)
+{
+	const struct queued_event *one = &b->queue->event[position];
+	const Trac__Event *e = one->event;
+	char id[2 * EVENT_ID_SIZE + 1];
+	for (unsigned i = 0; !one->context.given && !one->found->has_twin && i < l->line_count;
+	     i++) {
+		const struct life_input *input = l->line[i].input;
+		if (input->index >= b->queue->size_before || strcmp(input->author, b->member) != 0
+		    || input->epoch != b->epoch || !line_stands(&l->line[i])
+		    || input->event->id.len != EVENT_ID_SIZE)
+			continue;
+		hex_write(id, input->event->id.data, EVENT_ID_SIZE);
+		if (json_object_get(b->queue->replayed, id)) {
+			one->found->is_replayed = true;
+			continue;
+		}
+		if (!is_same_day(input->event, e) || !is_same_text(input->event->lot, e->lot)
+		    || !has_same_values(input->event, e))
+			continue;
+		const int is_twin = e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
+					    ? has_same_recipient(b, input, e, f)
+					    : 1;
+		if (is_twin < 0)
+			return -1;
+		one->found->has_twin = is_twin;
+		one->found->is_replayed |= input->event->time_ms == e->time_ms
+					   && !event_has_only_day(e);
+		memcpy(one->found->twin, input->event->id.data, EVENT_ID_SIZE);
+	}
+	return 0;
+}
+
+void repetition_adopt_twin(struct batch *b, unsigned position)
+{
+	struct batch_queue *q = b->queue;
+	const struct queued_event *one = &q->event[position];
+	char id[2 * EVENT_ID_SIZE + 1];
+	event_set_hide(&q->events, q->id[position], q->first_unsent + position);
+	memcpy(q->id[position], one->found->twin, EVENT_ID_SIZE);
+	memcpy(one->event->id.data, one->found->twin, EVENT_ID_SIZE);
+	one->found->is_retry = true;
+	hex_write(id, one->found->twin, EVENT_ID_SIZE);
+	json_object_set_new(q->replayed, id, json_true());
 }

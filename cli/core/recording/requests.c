@@ -125,7 +125,18 @@ int batch_find_request(struct batch *b, const struct life *l, struct request *ou
 	return find_promised(b, l, b->count, out, f);
 }
 
+int batch_read_request(struct batch *b, const char *need, struct request *out, struct fault *f)
+{
+	return read_request(b, need, b->count, out, f);
+}
+
 /* --- the rules --- */
+
+static bool is_for_other(const Trac__Event *e, const char *promised)
+{
+	const char *person = event_goes_to_intermediary(e) ? NULL : recipient_name(e);
+	return person && *promised && !name_is_similar(promised, person);
+}
 
 /* Writes the name that a reservation without a request has. */
 static void read_reserved_name(const struct batch *b, const struct life_input *promise,
@@ -143,24 +154,29 @@ static void read_reserved_name(const struct batch *b, const struct life_input *p
 }
 
 /* Returns 1 if the device is promised to somebody else, 0 if not, or -1. `code` is that of the
- * event's request, or "". A hand-over that names nobody keeps the promise. */
+ * event's request, or "". A hand-over that names nobody keeps the promise. One that names
+ * another person loses its request, because it does not meet it. */
 static int breaks_promise(struct batch *b, unsigned position, const struct life *before,
 			  const char *code, struct fault *f)
 {
-	const Trac__Event *e = batch_event(b, position);
+	Trac__Event *e = b->queue->event[position].event;
 	const struct life_input *promise = request_find_promise(before);
 	struct request r;
 	const int has_request = find_promised(b, before, position, &r, f);
 	if (has_request < 0 || !promise
 	    || (!has_request && promise->event->body_case != TRAC__EVENT__BODY_RESERVED))
 		return has_request;
-	if (e->body_case == TRAC__EVENT__BODY_RESERVED || (has_request && *code))
+	if (e->body_case == TRAC__EVENT__BODY_RESERVED)
 		return strcmp(code, r.code) != 0;
 	if (!has_request)
 		read_reserved_name(b, promise, r.text[REQUEST_PERSON]);
-	const char *person = event_goes_to_intermediary(e) ? NULL : recipient_name(e);
-	return person && *r.text[REQUEST_PERSON]
-	       && !name_is_similar(r.text[REQUEST_PERSON], person);
+	if (has_request && *code && strcmp(code, r.code) != 0)
+		return 1;
+	if (!is_for_other(e, r.text[REQUEST_PERSON]))
+		return 0;
+	if (has_request)
+		e->made_available->need = NULL;
+	return 1;
 }
 
 /* Returns 1 if the device of a request is another one, and is still promised, 0 if not, or -1. */
@@ -214,6 +230,9 @@ static int check_request(struct batch *b, unsigned position, const struct life *
 	else if (is_met(b, before, &r))
 		text[WARNING_REQUEST_MET] =
 			N_("another device has already met this request, which counts only once");
+	if (!is_reservation && batch_find_replacing(b, e)
+	    && is_for_other(e, r.text[REQUEST_PERSON]))
+		text[WARNING_RESERVED] = N_("this request is that of another person");
 	rc = is_taken(b, position, before, &r, f);
 	if (rc > 0)
 		text[WARNING_REQUEST_TAKEN] = N_("another device is promised for this request");

@@ -16,6 +16,8 @@
 #include "proto/event/wipe.h"
 #include "proto/verdict/verdict.h"
 
+#define DATE_UNKNOWN "DATE"
+
 enum ruling {
 	NOTICE,
 	RISK, /* A person confirms it in a form, and a program is only told. */
@@ -68,6 +70,8 @@ static const struct {
 	[WARNING_FOREIGN_ASSET_TAG] = { "foreign_asset_tag", CONTRADICTION, NULL },
 	[WARNING_NOT_ARRIVED] = { "not_arrived", CONTRADICTION, "record received" },
 	[WARNING_SIMILAR_NUMBER] = { "similar_number", CONTRADICTION, NULL },
+	[WARNING_BEHIND_REVIEW] = { "behind_review", CONTRADICTION, NULL },
+	[WARNING_ARRIVAL_IMPLIED] = { "arrival_implied", NOTICE, NULL },
 };
 
 static enum ruling find_verdict(const struct queued_event *one, enum warning w)
@@ -77,8 +81,7 @@ static enum ruling find_verdict(const struct queued_event *one, enum warning w)
 	const bool is_early_report = w == WARNING_NOT_ARRIVED && one->context.is_report;
 	/* The other workshop has yet to record its shipment. */
 	const bool is_explained = w == WARNING_DISPUTED && event_is_from_workshop(one->event);
-	if (is_bad_news || is_early_report || is_explained
-	    || one->found->inherited & WARNING_BIT(w))
+	if (is_bad_news || is_early_report || is_explained || one->found->excused & WARNING_BIT(w))
 		return NOTICE;
 	return rules[w].verdict;
 }
@@ -124,28 +127,60 @@ int warnings_read_codes(const char *codes, uint64_t *set, struct fault *f)
 	return 0;
 }
 
-json_t *rule_advise(const struct queued_event *one, enum warning w)
+/* Such advice records the event in another way, on its own day. Other advice records a step that
+ * is missing, on a day that only the user knows. */
+static bool is_instead(enum warning w)
+{
+	return w == WARNING_WRONG_REASON || w == WARNING_STILL_AWAY || w == WARNING_OPEN_SHIPMENT
+	       || w == WARNING_DISPUTED;
+}
+
+static bool has_own_advice(const struct queued_event *one, enum warning w)
+{
+	const unsigned tag = one->event->body_case;
+	if (!strcmp(rules[w].advice, "record returned"))
+		return one->found->reason;
+	if (w == WARNING_DISPUTED)
+		return tag == TRAC__EVENT__BODY_RECEIVED;
+	return strcmp(rules[w].advice, "show") != 0 && !*one->found->arrival_day
+	       && tag != TRAC__EVENT__BODY_RETURNED;
+}
+
+static void write_advice(const struct queued_event *one, enum warning w, const char *device,
+			 struct buffer *out)
 {
 	const Trac__Event *e = one->event;
-	const bool has_owner = w == WARNING_FOREIGN_DISK && *one->found->owner;
-	const char *device = has_owner ? one->found->owner : event_lookup_key(e);
-	const char *reason = one->found->reason;
+	const struct finding *found = one->found;
+	const bool is_about_arrival = w == WARNING_ALREADY_HERE || w == WARNING_NOT_ARRIVED
+				      || w == WARNING_NEVER_RECEIVED;
 	char day[TIME_TEXT];
+	date_text(e->time_ms, event_zone(e), false, day);
+	if (is_about_arrival && *found->arrival) {
+		write_format(out, "trac edit %s date=%s", found->arrival,
+			     w == WARNING_ALREADY_HERE ? day : DATE_UNKNOWN);
+		return;
+	}
+	const bool is_own = has_own_advice(one, w);
+	write_format(out, "trac %s %s", is_own ? rules[w].advice : "show",
+		     shell_command("%s", device).text);
+	if (!is_own)
+		return;
+	if (!strcmp(rules[w].advice, "record returned"))
+		write_format(out, " reason=%s", found->reason);
+	if (w == WARNING_DISPUTED)
+		write_format(out, " origin=network");
+	if (is_instead(w) ? event_has_only_day(e) : w != WARNING_RESERVED)
+		write_format(out, " date=%s", is_instead(w) ? day : DATE_UNKNOWN);
+}
+
+json_t *rule_advise(const struct queued_event *one, enum warning w)
+{
+	const bool has_owner = w == WARNING_FOREIGN_DISK && *one->found->owner;
+	const char *device = has_owner ? one->found->owner : event_lookup_key(one->event);
 	if (!rules[w].advice || !device)
 		return NULL;
 	struct buffer text = { .max = 2 * SHELL_COMMAND_MAX };
-	const bool is_return = !strcmp(rules[w].advice, "record returned");
-	const bool has_advice = (!is_return || reason)
-				&& (w != WARNING_DISPUTED
-				    || e->body_case == TRAC__EVENT__BODY_RECEIVED);
-	write_format(&text, "trac %s %s", has_advice ? rules[w].advice : "show",
-		     shell_command("%s", device).text);
-	if (has_advice && is_return)
-		write_format(&text, " reason=%s", reason);
-	if (has_advice && w == WARNING_DISPUTED)
-		write_format(&text, " origin=network");
-	if (has_advice && strcmp(rules[w].advice, "show") != 0 && event_has_only_day(e))
-		write_format(&text, " date=%s", date_text(e->time_ms, event_zone(e), false, day));
+	write_advice(one, w, device, &text);
 	json_t *advice = json_string(text_end(&text));
 	buffer_clear(&text);
 	return advice;
@@ -189,6 +224,8 @@ static void describe_refusal(const struct queued_event *one, const struct warnin
 			     "if it is the same device, use its number %s. If it is another one, "
 			     "attach a label from trac label, and record it with label= alone",
 			     similar);
+	if (*one->found->arrival_day)
+		fault_prefix(why, "it arrived on %s", one->found->arrival_day);
 	for (enum warning w = WARNING_COUNT; w-- > 0;) {
 		if (open->text[w])
 			fault_prefix(why, "%s", open->text[w]);
@@ -223,7 +260,13 @@ static void decide(struct batch *b, unsigned position)
 		if (verdict > worst)
 			worst = verdict;
 	}
-	if (warnings_first(&open) == WARNING_COUNT)
+	const bool is_refused = warnings_first(&open) != WARNING_COUNT;
+	if (one->found->has_twin && !(confirmed & WARNING_BIT(WARNING_REPEATED))
+	    && (is_refused || one->found->is_replayed)) {
+		repetition_adopt_twin(b, position);
+		return;
+	}
+	if (!is_refused)
 		return;
 	if (worst == RISK && b->options.strictness == REFUSES_NOTICES)
 		worst = NOTICE;

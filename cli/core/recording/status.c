@@ -87,12 +87,9 @@ bool status_fits_return(const struct device_status *s, Trac__ReturnReason reason
 	}
 }
 
-const char *status_usual_return(const struct device_status *s)
+const char *status_return_reason(const struct device_status *s)
 {
-	if (s->state != STATE_DISTRIBUTED)
-		return s->state == STATE_LOST ? "found" : NULL;
-	if (s->recipient_type == TRAC__RECIPIENT_TYPE__INTERMEDIARY)
-		return "from_partner";
-	return s->mode == TRAC__MODE__LOAN || s->mode == TRAC__MODE__RENTAL ? "loan_ended"
-									    : "after_sales";
+	if (s->state == STATE_LOST)
+		return "found";
+	return s->state == STATE_DISTRIBUTED ? REASON_UNKNOWN : NULL;
 }

@@ -2,9 +2,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/core/inventory/inventory.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/internal.h"
 #include "cli/core/wording/sentences.h"
+#include "proto/base/near.h"
 #include "proto/event/wipe.h"
 
 /* A suggestion takes several requests, so a batch looks for only a few. */
@@ -135,8 +137,9 @@ void numbers_check_owners(const struct queued_event *one, const struct history *
 
 /* --- numbers that never arrived --- */
 
-/* Only a device in stock can be the one that a tool has read. */
-static bool suggest(struct batch *b, unsigned position, char *number)
+/* Only a device in stock can be the one that a tool has read. The machines of a series differ in
+ * one character, so it must also look alike, or await its wipe. */
+static bool suggest(struct batch *b, unsigned position, char *number, bool needs_wipe)
 {
 	const bool is_report = b->queue->event[position].context.is_report;
 	struct finding *found = batch_finding(b, position);
@@ -146,11 +149,38 @@ static bool suggest(struct batch *b, unsigned position, char *number)
 		event_set_fold(&b->queue->events, number, b->queue->first_unsent + position, &h);
 	for (const struct life *l = h.lives.life; l && l < h.lives.life + h.lives.count; l++) {
 		if (life_is_meant(l, number) && life_arrival(l, b->member)
-		    && (!is_report || life_is_here(l)))
+		    && (!is_report || life_is_here(l))
+		    && (!needs_wipe || life_step(l) == STEP_WIPE))
 			snprintf(found->similar, sizeof found->similar, "%s", number);
 	}
 	history_clear(&h);
 	return *found->similar;
+}
+
+static json_t *list_unwiped(const char *home)
+{
+	const struct stock_query all = { .most = LISTED_ROWS_MAX, .codes = true };
+	json_t *numbers = json_array();
+	struct stock s = {};
+	stock_ask(&s, home, &all, &(struct fault){}); /* A lost connection fails the batch. */
+	for (const struct stock_row *r = s.row; r < s.row + s.count; r++) {
+		if (device_step(r) == STEP_WIPE && !r->unreceived)
+			json_array_append_new(numbers, json_string(r->device));
+	}
+	stock_clear(&s);
+	return numbers;
+}
+
+static void suggest_unwiped(struct batch *b, unsigned position, const char *number)
+{
+	struct batch_queue *q = b->queue;
+	if (!q->unwiped)
+		q->unwiped = list_unwiped(b->client.home);
+	for (size_t i = 0; i < json_array_size(q->unwiped); i++) {
+		const char *other = json_string_value(json_array_get(q->unwiped, i));
+		if (near_distance(number, other) == 1 && suggest(b, position, (char *)other, true))
+			return;
+	}
 }
 
 void numbers_find_similar(struct batch *b, unsigned position)
@@ -158,13 +188,15 @@ void numbers_find_similar(struct batch *b, unsigned position)
 	const struct queued_event *one = &b->queue->event[position];
 	const char *number = event_lookup_key(one->event);
 	struct mistakes mistakes = { 0 };
-	/* A tool makes no typing error, and the machines of a series differ in one character. */
 	if (one->context.is_report)
 		identifier_find_look_alikes(&b->client, number, &mistakes);
 	else if (b->queue->suggestions++ < SUGGESTIONS_MAX)
 		identifier_find_mistakes(&b->client, number, true, &mistakes);
-	for (unsigned i = 0; i < mistakes.count && !suggest(b, position, mistakes.value[i]); i++)
+	for (unsigned i = 0; i < mistakes.count && !suggest(b, position, mistakes.value[i], false);
+	     i++)
 		continue;
+	if (one->context.is_report && !*one->found->similar)
+		suggest_unwiped(b, position, mistakes.typed);
 	if (one->context.is_report && *one->found->similar)
 		one->found->warnings.text[WARNING_SIMILAR_NUMBER] =
 			N_("its number looks like that of a device in stock");

@@ -10,6 +10,8 @@
 
 const char warning_still_lost[] =
 	N_("recorded as lost or stolen: first take it back, with the reason \"found\"");
+const char warning_arrival_implied[] =
+	N_("its arrival from the other workshop is recorded too, with an estimated date");
 const char warning_not_arrived[] = N_("has not arrived here");
 const char warning_not_checked[] =
 	N_("the device's history could not be read, so nothing was checked");
@@ -47,9 +49,8 @@ static const char *find_data_risk(const struct device_status *device)
 	return status_holds_data(device) && device->data != DATA_WEAK ? N_("never wiped") : NULL;
 }
 
-/* Returns true if the event shows that a workshop has the device, and does not end its loss. An
- * identification may be an edit. */
-static bool needs_device(const struct kind *k)
+/* A return ends a loss, and an identification may be an edit. */
+bool kind_needs_device(const struct kind *k)
 {
 	const enum movement movement = kind_movement(k);
 	return movement >= MOVEMENT_ARRIVAL && movement <= MOVEMENT_DEPARTURE
@@ -68,7 +69,7 @@ struct warnings warnings_find(const struct device_status *device, const char *me
 	/* The user of a device in repair may still give it up. */
 	if (k->tag == TRAC__EVENT__BODY_RETURNED && is_here && !device->in_repair)
 		w.text[WARNING_NEVER_LEFT] = N_("has not left");
-	if (device->state == STATE_LOST && needs_device(k)) {
+	if (device->state == STATE_LOST && kind_needs_device(k)) {
 		w.text[WARNING_ALREADY_GONE] = warning_still_lost;
 		return w;
 	}
@@ -82,7 +83,7 @@ struct warnings warnings_find(const struct device_status *device, const char *me
 	}
 	if (*device->holder && strcmp(device->holder, member) != 0)
 		w.text[WARNING_HELD_ELSEWHERE] = N_("held by another workshop");
-	else if (!device->has_arrived)
+	else if (!device->has_arrived && k->tag != TRAC__EVENT__BODY_INTAKE_REFUSED)
 		w.text[WARNING_NEVER_RECEIVED] = N_("not received yet");
 	const bool is_for_use = k->tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED
 				|| (k->tag == TRAC__EVENT__BODY_MADE_AVAILABLE
@@ -160,10 +161,7 @@ const char *warnings_add_still_away(struct warnings *w, const struct life *l, un
 	else if (e->received && !event_donor(e) && !event_donor_type(e)
 		 && !event_is_from_workshop(e))
 		*text = N_("still with its user, so an arrival without a donor may count it twice");
-	return status_usual_return(
-		&(struct device_status){ .state = STATE_DISTRIBUTED,
-					 .mode = left->made_available->mode,
-					 .recipient_type = left->made_available->recipient_type });
+	return REASON_UNKNOWN;
 }
 
 static bool has_other_event(const struct life *l, const struct life_line *own)
@@ -181,6 +179,8 @@ static bool has_other_event(const struct life *l, const struct life_line *own)
 bool warnings_lacks_arrival(const struct life *l, const struct life_line *own, const char *member,
 			    const struct kind *k)
 {
+	if (k->tag == TRAC__EVENT__BODY_RETURNED)
+		return !l || !has_other_event(l, own);
 	if (kind_movement(k) == MOVEMENT_ARRIVAL || k->tag == TRAC__EVENT__BODY_INTAKE_REFUSED
 	    || k->tag == TRAC__EVENT__BODY_DONATION_ANNOUNCED
 	    || k->tag == TRAC__EVENT__BODY_MEDIUM_RECEIVED
@@ -216,7 +216,7 @@ const char *warnings_add_reason(struct warnings *w, const struct device_status *
 	else
 		w->text[WARNING_WRONG_REASON] =
 			N_("this reason does not fit the way in which the device left");
-	return status_usual_return(device);
+	return status_return_reason(device);
 }
 
 void warnings_add_disputes(struct warnings *w, unsigned notes)

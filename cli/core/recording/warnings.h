@@ -32,6 +32,13 @@ bool status_fits_return(const struct device_status *s, Trac__ReturnReason reason
 /* Returns true if these data belong to a user who brought the device for repair. */
 bool status_holds_user_files(const struct device_status *s);
 
+/* Returns the status that the device would have if the member had recorded its arrival. */
+struct device_status status_as_arrived(struct device_status s, const char *member);
+/* Returns true if the member has confirmed that the device is here, although its history says
+ * otherwise. That holds for the stay around the line `own`, or for the present one if it is
+ * NULL. */
+bool stay_is_confirmed(const struct life *l, const struct life_line *own, const char *member);
+
 /* Programs receive and confirm the codes of warnings, which must never change. Warnings are shown
  * in this order. rules.c has the verdict on each. The comments appear in doc/reference.md. */
 enum warning {
@@ -47,7 +54,7 @@ enum warning {
 	WARNING_LEAVES_AGAIN,     /* A departure is dated before a recorded departure. */
 	WARNING_OVER_PRICE_CAP,   /* The price is above the legal cap. */
 	WARNING_WRONG_REASON,     /* The reason of a return does not fit the departure. */
-	WARNING_STILL_AWAY,       /* A device that you handed over arrives. Record a return. */
+	WARNING_STILL_AWAY,       /* A device that you handed over or sent arrives here. */
 	WARNING_OPEN_SHIPMENT,    /* A donor brings a device that a workshop has sent you. */
 	WARNING_REPEATED,         /* The device's last action of that day had the same values. */
 	WARNING_RESERVED,         /* The device is reserved for another request or person. */
@@ -69,12 +76,14 @@ enum warning {
 	WARNING_AMBIGUOUS_DISK,    /* The event could mean several disks, so it counts for none. */
 	WARNING_OLD_DISK_UNKNOWN,  /* The event does not state which disk came out. */
 	WARNING_STORAGE_REPAIRED,  /* A repair does not state whether the disk was changed. */
-	WARNING_NOT_CHECKED,       /* The history of the device could not be read. */
+	WARNING_NOT_CHECKED,       /* No hub, or no history, could be consulted. */
 	WARNING_FOREIGN_DISK,      /* The disk is recorded in another device. */
 	WARNING_DEVICE_AS_DISK,    /* The disk's serial number is that of a device. */
 	WARNING_FOREIGN_ASSET_TAG, /* Another device has the same inventory number. */
-	WARNING_NOT_ARRIVED,       /* Work names a device that never arrived here. */
+	WARNING_NOT_ARRIVED,       /* Work or a return names a device that has not arrived. */
 	WARNING_SIMILAR_NUMBER,    /* A report's unknown number looks like one in stock. */
+	WARNING_BEHIND_REVIEW,     /* An earlier row about the device waits in review. */
+	WARNING_ARRIVAL_IMPLIED,   /* Work on a shipped device also records its arrival. */
 	WARNING_COUNT,
 };
 /* A set of warnings is a uint64_t with these bits. */
@@ -86,6 +95,7 @@ struct warnings {
 
 /* The text of WARNING_ALREADY_GONE for a device that is lost. */
 extern const char warning_still_lost[];
+extern const char warning_arrival_implied[];
 
 const char *warning_code(enum warning w);
 /* Returns true for a departure, and for a declaration as refurbished. */

@@ -7,12 +7,17 @@
 #ifndef TRAC_CLI_REVIEW_H
 #define TRAC_CLI_REVIEW_H
 
+#include <jansson.h>
+
 #include "cli/core/fields/fields.h"
 #include "proto/base/fault.h"
+#include "proto/base/hashtable.h"
 #include "proto/tree/tree.h"
 
 /* The number of accepted and dismissed items that are kept: some years of decisions. */
 #define WAITING_DECIDED_KEPT 4096
+
+struct batch;
 
 enum item_state { ITEM_WAITS, ITEM_ACCEPTED, ITEM_DISMISSED };
 
@@ -31,6 +36,8 @@ struct waiting_item {
 	int64_t at_ms;        /* when it was added */
 	struct refusal about; /* the data of `why`, without a line */
 	enum item_state stored_state;       /* when it was read or saved */
+	bool was_pending;                   /* when the list was read */
+	bool is_undone;                     /* The event that its row became is withdrawn. */
 	bool has_new_reason, has_new_event; /* since then */
 };
 
@@ -39,11 +46,20 @@ struct waiting {
 	unsigned count, room, last;
 	unsigned last_stored;      /* the highest number when the list was read or saved */
 	struct waiting_item *item; /* owned; sorted by number */
+	struct hashtable by_key;   /* the items, by hash and line */
+	json_t *paths;             /* for each name of a file, its paths as keys */
+	bool is_pruned;
 };
 
-/* Reads the list. An item whose event was withdrawn is pending again, if tracd answers. Call
+/* Reads the list. A file whose event was withdrawn is pending again, if tracd answers. Call
  * waiting_close() also after a failure. */
 int waiting_open(struct waiting *r, const char *home, struct fault *f);
+/* The same for the pending items alone. Nothing may be added to that list. */
+int waiting_open_pending(struct waiting *r, const char *home, struct fault *f);
+/* Makes the later rows of the batch wait behind the pending rows of their devices. */
+void waiting_hold_back(const struct waiting *r, struct batch *b);
+/* The same for a row that is about to be added. */
+void waiting_hold_row(const struct fields *row, struct batch *b);
 /* Stores the items that have changed, in one transaction. New items get other numbers if somebody
  * has taken theirs, and are left out if somebody has listed the same. */
 int waiting_save(struct waiting *r, struct fault *f);
@@ -59,23 +75,27 @@ struct waiting_item *waiting_number(struct waiting *r, unsigned number);
 /* Adds a copy of an item. If the file and line are already listed and open, updates their path and
  * reason. */
 struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like);
-/* Adds an action of a program, under the name of its source. It gets the present time unless it has
- * a date. `id` is that of its event. Returns NULL after a failure. */
+/* Computes the key of an action of a program: its id, or else its fields and its day. */
+void waiting_action_key(const struct fields *action, struct hash *out);
+/* Adds such an action, under the name of its source. It gets the present time unless it has a date.
+ * Returns NULL after a failure. */
 struct waiting_item *waiting_add_action(struct waiting *r, const char *source,
-					const struct fields *action,
-					const uint8_t id[EVENT_ID_SIZE], const struct fault *why,
+					const struct fields *action, const struct fault *why,
 					struct fault *f);
 /* The same for a list that is not open. */
 int waiting_keep_action(const char *home, const char *source, const struct fields *action,
-			const uint8_t id[EVENT_ID_SIZE], const struct fault *why, struct fault *f);
+			const struct fault *why, struct fault *f);
 /* Marks the item as accepted, because it was imported after all. An item whose event was withdrawn
  * stays pending, since importing the same file again records nothing. */
 void waiting_done(struct waiting *r, const struct hash *hash, unsigned line);
-/* Marks the item as accepted; event: the reference of what it became, or NULL. */
+/* Marks the item as accepted, and drops its row. `event` is the reference of what it became, or
+ * NULL. */
 void waiting_became(struct waiting_item *i, const char *event);
 /* Marks the item as dismissed, and drops its text. Only its hash stays, so that the same file is
  * not listed again. */
 void waiting_dismiss(struct waiting_item *i, const char *reason);
+/* Returns the paths of the files with the same name as the item's, as the keys of an object. */
+json_t *waiting_namesakes(const struct waiting *r, const struct waiting_item *i);
 /* Whether all items of the file were dismissed, so that its copy in tracd is not needed. */
 bool waiting_is_whole(const struct waiting *r, const struct waiting_item *i);
 /* True if no earlier item of the same file waits. */

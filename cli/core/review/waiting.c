@@ -1,4 +1,5 @@
 /* Reads and writes the review list. What was accepted and taken back since waits again. */
+#include "cli/core/actions/action.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "cli/core/review/review.h"
@@ -78,6 +79,36 @@ static struct waiting_item *item_new(struct waiting *r)
 	return i;
 }
 
+static uint64_t key_of(const struct hash *hash, unsigned line)
+{
+	return hash_data(hash->b, HASH_SIZE) ^ hash_number(line);
+}
+
+static const char *name_of_file(const char *path)
+{
+	return strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
+}
+
+static void note_path(struct waiting *r, const char *path)
+{
+	if (!r->paths)
+		r->paths = json_object();
+	if (!json_object_get(r->paths, name_of_file(path)))
+		json_object_set_new_nocheck(r->paths, name_of_file(path), json_object());
+	json_object_set_new_nocheck(json_object_get(r->paths, name_of_file(path)), path,
+				    json_true());
+}
+
+json_t *waiting_namesakes(const struct waiting *r, const struct waiting_item *i)
+{
+	return json_object_get(r->paths, name_of_file(i->file));
+}
+
+static bool is_row(const struct waiting_item *i)
+{
+	return !strcmp(i->format, "list");
+}
+
 static int item_read(void *ctx, const struct review_row *row, struct fault *f)
 {
 	struct waiting *r = ctx;
@@ -96,7 +127,10 @@ static int item_read(void *ctx, const struct review_row *row, struct fault *f)
 	for (size_t k = 0; k < TEXTS; k++)
 		set_parts(text_at(i, k), text[k]);
 	set_parts(&i->row, row->row_json);
+	hashtable_add(&r->by_key, key_of(&i->hash, i->line));
+	note_path(r, i->file);
 	i->stored_state = i->state;
+	i->was_pending = i->state == ITEM_WAITS;
 	i->about.causes = (unsigned)row->causes;
 	snprintf(i->about.field, sizeof i->about.field, "%s", row->field);
 	return *row->codes ? warnings_read_codes(row->codes, &i->about.codes, f) : 0;
@@ -108,13 +142,17 @@ void waiting_read_reason(const struct waiting_item *i, struct fault *out)
 	out->about = i->about;
 }
 
-/* Has the item wait again of which that event was made. */
+/* Has the file wait again of which that event was made. A row is not kept, so it waits again only
+ * when it is imported again. */
 static void reopen(struct waiting *r, const char *reference)
 {
 	struct fault why;
 	for (unsigned i = 0; i < r->count; i++) {
 		struct waiting_item *item = &r->item[i];
 		if (item->state != ITEM_ACCEPTED || !item->event || strcmp(item->event, reference))
+			continue;
+		item->is_undone = is_row(item);
+		if (item->is_undone)
 			continue;
 		waiting_read_reason(item, &why);
 		if (!(item->about.causes & CAUSE_UNDONE))
@@ -156,16 +194,47 @@ static void ask_back(struct waiting *r, const char *home)
 	}
 }
 
-int waiting_open(struct waiting *r, const char *home, struct fault *f)
+static int read_items(struct waiting *r, const char *home, bool only_pending, struct fault *f)
 {
 	struct private_db *db = private_open(home, PRIVATE_READ, f);
 	*r = (struct waiting){ .home = home };
-	const int rc = db ? review_items_select(db, item_read, r, f) : -1;
+	const int rc = db ? review_items_select(db, only_pending, item_read, r, f) : -1;
 	private_close(db);
 	r->last_stored = r->last;
-	if (rc == 0)
-		ask_back(r, home);
 	return rc;
+}
+
+int waiting_open(struct waiting *r, const char *home, struct fault *f)
+{
+	if (read_items(r, home, false, f) < 0)
+		return -1;
+	ask_back(r, home);
+	return 0;
+}
+
+int waiting_open_pending(struct waiting *r, const char *home, struct fault *f)
+{
+	return read_items(r, home, true, f);
+}
+
+void waiting_hold_row(const struct fields *row, struct batch *b)
+{
+	const char *word = fields_value(row, statement_action_key(row));
+	const struct action_type *action;
+	backlog_hold(b, row,
+		     word ? statement_find_kind(word, &action, &(struct fault){ 0 }) : NULL);
+}
+
+void waiting_hold_back(const struct waiting *r, struct batch *b)
+{
+	for (const struct waiting_item *i = r->item; i < r->item + r->count; i++) {
+		struct fields row = { 0 };
+		if (i->state == ITEM_WAITS && i->row && is_row(i)
+		    && !(i->about.codes & WARNING_BIT(WARNING_BEHIND_REVIEW))
+		    && fields_from_json(&row, i->row, strlen(i->row), &(struct fault){ 0 }) == 0)
+			waiting_hold_row(&row, b);
+		fields_clear(&row);
+	}
 }
 
 int waiting_check_unchanged(const struct waiting *r, const struct waiting_item *i, struct fault *f)
@@ -217,7 +286,9 @@ static int store_changed(struct waiting *r, struct private_db *db, struct fault 
 			return -1;
 	}
 	r->last_stored = r->last += taken;
-	return review_items_prune(db, WAITING_DECIDED_KEPT, f);
+	const bool was_pruned = r->is_pruned;
+	r->is_pruned = true;
+	return was_pruned ? 0 : review_items_prune(db, WAITING_DECIDED_KEPT, f);
 }
 
 int waiting_save(struct waiting *r, struct fault *f)
@@ -244,12 +315,15 @@ void waiting_close(struct waiting *r)
 	for (unsigned i = 0; i < r->count; i++)
 		item_clear(&r->item[i]);
 	free(r->item);
+	hashtable_clear(&r->by_key);
+	json_decref(r->paths);
 	*r = (struct waiting){ 0 };
 }
 
 struct waiting_item *waiting_find(struct waiting *r, const struct hash *hash, unsigned line)
 {
-	for (unsigned i = 0; i < r->count; i++) {
+	for (uint32_t i = hashtable_find(&r->by_key, key_of(hash, line)); i != HASHTABLE_END;
+	     i = hashtable_next(&r->by_key, i)) {
 		if (r->item[i].line == line && hash_equal(&r->item[i].hash, hash))
 			return &r->item[i];
 	}
@@ -270,18 +344,28 @@ bool waiting_is_back(const struct waiting_item *i)
 	return i->state == ITEM_WAITS && i->event;
 }
 
+static int compare_number(const void *number, const void *item)
+{
+	const unsigned a = *(const unsigned *)number,
+		       b = ((const struct waiting_item *)item)->number;
+	return (a > b) - (a < b);
+}
+
 struct waiting_item *waiting_number(struct waiting *r, unsigned number)
 {
-	for (unsigned i = 0; i < r->count; i++) {
-		if (r->item[i].number == number)
-			return &r->item[i];
-	}
-	return NULL;
+	return r->count ? bsearch(&number, r->item, r->count, sizeof *r->item, compare_number)
+			: NULL;
 }
 
 struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *like)
 {
 	struct waiting_item *i = waiting_find(r, &like->hash, like->line);
+	/* The event of an accepted row is missing if that row is refused again. */
+	if (i && i->state == ITEM_ACCEPTED && like->row
+	    && (i->is_undone || (!i->event && !i->line))) {
+		i->state = ITEM_WAITS;
+		set_parts(&i->event, NULL);
+	}
 	if (i && (i->state != ITEM_WAITS || waiting_is_back(i)))
 		return i;
 	if (!i) {
@@ -291,6 +375,7 @@ struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *l
 		i->kept = like->kept;
 		i->line = like->line;
 		i->at_ms = like->at_ms;
+		hashtable_add(&r->by_key, key_of(&i->hash, i->line));
 	}
 	if (like->row && !i->row)
 		i->row = strdup(like->row);
@@ -301,17 +386,31 @@ struct waiting_item *waiting_add(struct waiting *r, const struct waiting_item *l
 		else
 			set_parts(text_at(i, k), text);
 	}
+	note_path(r, i->file);
 	i->about = like->about;
 	i->has_new_reason = true;
 	return i;
 }
 
+void waiting_action_key(const struct fields *action, struct hash *out)
+{
+	const char *id = fields_value(action, "id");
+	const int64_t now_ms = clock_now_ms();
+	char today[TIME_TEXT], *row = fields_row(action);
+	struct buffer text = { .max = SIZE_MAX / 2 };
+	write_format(&text, "%s", id ? id : row);
+	if (!id && !fields_value(action, "date"))
+		write_format(&text, "%s", date_text(now_ms, clock_zone(now_ms), false, today));
+	hash_bytes(text.data, text.used, out);
+	buffer_clear(&text);
+	free(row);
+}
+
 struct waiting_item *waiting_add_action(struct waiting *r, const char *source,
-					const struct fields *action,
-					const uint8_t id[EVENT_ID_SIZE], const struct fault *why,
+					const struct fields *action, const struct fault *why,
 					struct fault *f)
 {
-	const char *own_id = fields_value(action, "id"), *device = fields_device(action);
+	const char *device = fields_device(action);
 	const char *word = fields_value(action, "action");
 	struct waiting_item like = { .file = (char *)source, .format = (char *)"list",
 				     .why = (char *)why->text, .why_parts = (char *)why->parts,
@@ -320,8 +419,7 @@ struct waiting_item *waiting_add_action(struct waiting *r, const char *source,
 	struct fields row = { 0 };
 	char now[30];
 	like.what = (char *)(device ? device : fields_value(action, "device"));
-	hash_bytes(own_id ? (const void *)own_id : id, own_id ? strlen(own_id) : EVENT_ID_SIZE,
-		   &like.hash);
+	waiting_action_key(action, &like.hash);
 	civil_format(like.at_ms, clock_zone(like.at_ms), now);
 	if (fields_copy(&row, action, f) == 0
 	    && fields_say(&row, f, "kind", fields_value(action, "kind") ? NULL : word, "date",
@@ -336,11 +434,11 @@ struct waiting_item *waiting_add_action(struct waiting *r, const char *source,
 }
 
 int waiting_keep_action(const char *home, const char *source, const struct fields *action,
-			const uint8_t id[EVENT_ID_SIZE], const struct fault *why, struct fault *f)
+			const struct fault *why, struct fault *f)
 {
 	struct waiting r;
 	const bool is_kept = waiting_open(&r, home, f) == 0
-			     && waiting_add_action(&r, source, action, id, why, f)
+			     && waiting_add_action(&r, source, action, why, f)
 			     && waiting_save(&r, f) == 0;
 	waiting_close(&r);
 	return is_kept ? 0 : -1;
@@ -353,8 +451,26 @@ void waiting_done(struct waiting *r, const struct hash *hash, unsigned line)
 		waiting_became(i, NULL);
 }
 
+/* A row may name a household, whose data must exist only where they are encrypted and can be
+ * deleted. Its description has its first value if it names no device. */
+static void drop_row(struct waiting_item *i)
+{
+	json_t *device = json_object();
+	backlog_add_item_keys(i->row, NULL, device);
+	if (!json_object_size(device))
+		set_text(&i->what, "");
+	json_decref(device);
+	set_text(&i->why, "");
+	set_parts(&i->why_parts, NULL);
+	set_parts(&i->row, NULL);
+	i->about = (struct refusal){ 0 };
+	i->has_new_reason = true;
+}
+
 void waiting_became(struct waiting_item *i, const char *event)
 {
+	if (i->row && is_row(i))
+		drop_row(i);
 	i->state = ITEM_ACCEPTED;
 	free(i->reason);
 	free(i->event);

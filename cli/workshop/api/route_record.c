@@ -13,7 +13,6 @@
 #include "cli/core/output/json.h"
 #include "cli/core/output/lines.h"
 #include "cli/core/recording/recording.h"
-#include "cli/core/review/review.h"
 #include "cli/workshop/api/objects.h"
 #include "cli/workshop/api/route.h"
 #include "proto/event/id.h"
@@ -31,6 +30,7 @@ struct listed_action {
 struct submission {
 	struct api_call *call;
 	struct batch batch;
+	unsigned failures; /* the failed wipes that are recorded although the request is refused */
 	unsigned count;
 	struct listed_action action[EVENTS_MAX];
 	json_t *errors;
@@ -203,50 +203,28 @@ static int send_events(struct submission *r, bool is_trial, struct fault *f)
 	return json_array_size(r->errors) ? reject_events(r) : 0;
 }
 
-static bool is_failed_wipe(const struct fields *action)
+/* Bad news must not be lost with a refused request. */
+static void sign_failures(struct submission *r)
 {
-	struct action s = {};
-	const bool is_read = action_read_fields(&s, action, &(struct fault){ 0 }) == 0;
-	const char *result = is_read && form_is_wipe(s.kind) ? fields_value(&s.fields, "result")
-							     : NULL;
-	const bool has_failed =
-		result && word_value(&trac__outcome__descriptor, result) != TRAC__OUTCOME__SUCCESS;
-	action_clear(&s);
-	return has_failed;
-}
-
-/* Bad news must not be lost with a refused request. A retry lists it only once. */
-static int keep_failed_wipes(const struct submission *r, struct fault *f)
-{
-	struct fault why;
-	int rc = 0;
-	fault_set(&why, FAULT_INPUT,
-		  "a program has reported this failed wipe in a request that was refused");
-	for (const struct listed_action *one = r->action; rc == 0 && one < r->action + r->count;
-	     one++) {
-		struct hash content;
-		if (!is_failed_wipe(&one->fields))
-			continue;
-		char *row = fields_row(&one->fields);
-		hash_bytes(row, strlen(row), &content);
-		free(row);
-		rc = waiting_keep_action(r->call->context->home, "API", &one->fields, content.b,
-					 &why, f);
-	}
-	return rc;
+	activity_set_worker(r->call->token.name);
+	for (const struct listed_action *one = r->action; one < r->action + r->count; one++)
+		r->failures += action_sign_failure(r->call->context->home, &one->fields,
+						   &(struct fault){})
+			       > 0;
 }
 
 static int process(struct submission *r, struct fault *f)
 {
 	const bool is_dry_run = api_boolean(r->call, "dry_run");
-	if (read_events(r, f) < 0)
-		return -1;
-	const bool needs_trial = is_dry_run || r->count > 1 || json_array_size(r->errors);
-	int rc = needs_trial ? send_events(r, true, f) : 0;
+	int rc = read_events(r, f);
+	if (rc == 0 && (is_dry_run || r->count > 1 || json_array_size(r->errors)))
+		rc = send_events(r, true, f);
 	if (rc == 0 && !is_dry_run)
 		rc = send_events(r, false, f);
-	if (json_array_size(r->errors) && !is_dry_run && keep_failed_wipes(r, f) < 0)
-		return api_reject_fault(r->call, f);
+	const bool is_unsent = r->batch.options.is_dry_run
+			       || (!r->batch.result.acknowledged && !r->batch.result.unsure);
+	if (rc < 0 && !is_dry_run && is_unsent)
+		sign_failures(r);
 	return rc;
 }
 
@@ -275,6 +253,8 @@ static int respond(struct submission *r, int rc, struct fault *f)
 	if (!r->call->problem)
 		api_reject_fault(r->call, f);
 	json_object_update_new(r->call->problem, result);
+	if (r->failures)
+		json_object_set_new(r->call->problem, "failed_wipes", json_integer(r->failures));
 	json_object_set_new(r->call->problem, "uncertain", json_boolean(r->batch.result.unsure));
 	return -1;
 }

@@ -2,10 +2,12 @@
 #include "cli/workshop/app/deliveries.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "cli/core/home/home.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/wording/name.h"
+#include "cli/render/brief.h"
 #include "proto/device/device.h"
 #include "proto/members/member.h"
 
@@ -71,38 +73,57 @@ int deliveries_find(struct deliveries *all, const char *home, struct fault *f)
 	return rc;
 }
 
+static void add_shipped(json_t *shipments, const char *member, const struct view *v,
+			const char *device)
+{
+	if (!json_object_get(shipments, member))
+		json_object_set_new(shipments, member,
+				    json_pack("{s:s, s:[]}", "title", member_title(v, member),
+					      "devices"));
+	json_array_append_new(json_object_get(json_object_get(shipments, member), "devices"),
+			      json_string(device));
+}
+
+static void add_shipment(struct deliveries *all, const struct view *v, const struct member *self,
+			 const struct life *l)
+{
+	bool is_refused;
+	const struct life_line *sent = life_limbo(l, &is_refused);
+	const char *to = sent ? sent->input->event->transfer_sent->recipient : NULL;
+	if (!to || is_refused || life_ident(l) < 0)
+		return;
+	const char *device = l->ident[life_ident(l)].value, *sender = sent->input->author;
+	const bool is_missing = life_is_reported_missing(l);
+	if (member_is_named(self, to) && !is_missing) {
+		json_object_set_new(all->missing, device, json_string(member_title(v, sender)));
+		add_shipped(all->incoming, sender, v, device);
+	} else if (!strcmp(sender, self->name) && registry_by_name(v->bundle.registry, to)) {
+		add_shipped(is_missing ? all->strayed : all->outgoing, to, v, device);
+	}
+}
+
 void deliveries_add_shipments(struct deliveries *all, const char *home)
 {
 	char name[MEMBER_NAME_MAX + 1];
 	struct query k;
-	struct fault ignored;
 	if (home_is_standalone(home))
 		return;
 	home_member(home, name);
-	const bool is_read = query_ask(&k, home, watch_name(WATCH_LIMBO),
-				       TRAC__LOOKUP_SCOPE__LOOKUP_WATCH, &ignored)
-			     == 0;
+	const bool is_read = limbo_ask(&k, home, &(struct fault){}) == 0;
 	const struct member *self = is_read ? registry_by_name(k.view.bundle.registry, name) : NULL;
-	json_t *senders = json_object();
+	all->incoming = json_object();
+	all->outgoing = json_object();
+	all->strayed = json_object();
 	all->has_more |= !is_read || k.view.bundle.message->cut;
-	for (unsigned i = 0; self && i < k.view.lives.count; i++) {
-		const struct life *l = &k.view.lives.life[i];
-		bool is_refused;
-		const struct life_line *sent = life_limbo(l, &is_refused);
-		const char *to = sent ? sent->input->event->transfer_sent->recipient : NULL;
-		const int ident = life_ident(l);
-		if (!to || !member_is_named(self, to) || is_refused || ident < 0)
-			continue;
-		const char *sender = member_title(&k.view, sent->input->author);
-		json_object_set_new(all->missing, l->ident[ident].value, json_string(sender));
-		json_object_set_new(senders, sent->input->author, json_true());
-	}
-	all->senders = (unsigned)json_object_size(senders);
-	json_decref(senders);
+	for (unsigned i = 0; self && i < k.view.lives.count; i++)
+		add_shipment(all, &k.view, self, &k.view.lives.life[i]);
 	query_clear(&k);
 }
 
 void deliveries_clear(struct deliveries *all)
 {
 	json_decref(all->missing);
+	json_decref(all->incoming);
+	json_decref(all->outgoing);
+	json_decref(all->strayed);
 }

@@ -18,7 +18,10 @@ struct deliveries {
 		unsigned missing, arrived;   /* of the announced devices */
 		bool has_begun;              /* some of its devices have arrived */
 	} at[DELIVERIES_MAX];
-	unsigned senders; /* the workshops whose shipments to this one have not arrived */
+	/* Owned, or NULL. Each has {"title", "devices": [number]} for a member's name. */
+	json_t *incoming; /* the shipments to this workshop that have not arrived, by sender */
+	json_t *outgoing; /* its own, by addressee */
+	json_t *strayed;  /* its own that the addressee has reported missing */
 	bool has_more;    /* some recent announcements were not examined, or could not be read */
 	json_t *missing;  /* owned; for each device that has not arrived, its delivery's title */
 };
@@ -27,7 +30,7 @@ struct deliveries {
 bool delivery_awaits(const struct lot_row *row);
 /* deliveries_clear() is due also after a failure. */
 int deliveries_find(struct deliveries *all, const char *home, struct fault *f);
-/* Adds the devices that other workshops have sent to this one. This may ask a hub. */
+/* Adds the shipments of this workshop and to it. This may ask a hub. */
 void deliveries_add_shipments(struct deliveries *all, const char *home);
 void deliveries_clear(struct deliveries *all);
 

@@ -9,6 +9,7 @@
 #include "cli/core/home/home.h"
 #include "cli/core/indicators/indicators.h"
 #include "cli/core/output/clock.h"
+#include "cli/core/output/json.h"
 #include "cli/core/output/text.h"
 #include "cli/core/review/review.h"
 #include "cli/core/unsent/unsent.h"
@@ -192,6 +193,65 @@ static unsigned count_deliveries(const struct deliveries *all, bool has_begun)
 	return count;
 }
 
+/* Begins the row of a delivery, of which no device has arrived. */
+static void begin_delivery(struct visit *v, const char *title, unsigned count)
+{
+	begin_item(v, ui_tile(UI_PLAIN, ICON("truck")), title);
+	html(v, dngettext("trac", "%u device", "%u devices", count), count);
+}
+
+static unsigned count_shipped(const json_t *shipment)
+{
+	return (unsigned)json_array_size(json_object_get(shipment, "devices"));
+}
+
+static void write_incoming(struct visit *v, json_t *all)
+{
+	for (void *at = json_object_iter(all); at; at = json_object_iter_next(all, at)) {
+		const json_t *one = json_object_iter_value(at);
+		begin_delivery(v, foreign(text_in(one, "title")), count_shipped(one));
+		todo_buttons(v);
+		tray_button(v, "shipment", json_object_iter_key(at), _("Scan the arrival"));
+		tray_button(v, "close_shipment", json_object_iter_key(at),
+			    _("Close the delivery…"));
+		todo_end(v, NULL, NULL);
+	}
+}
+
+static void write_outgoing(struct visit *v, json_t *all)
+{
+	if (!json_object_size(all))
+		return;
+	ui_card_begin(v, _("Sent, and not received yet"), "");
+	html(v, "<ul class=\"rows todo\">\n");
+	for (void *at = json_object_iter(all); at; at = json_object_iter_next(all, at)) {
+		const json_t *one = json_object_iter_value(at);
+		begin_delivery(v, ui_text(_("On its way to %s"), foreign(text_in(one, "title"))),
+			       count_shipped(one));
+		todo_buttons(v);
+		todo_end(v, "/lots", _("Lots and shipments"));
+	}
+	html(v, "</ul>\n");
+	ui_card_end(v);
+}
+
+static void write_strayed(struct visit *v, json_t *all)
+{
+	for (void *at = json_object_iter(all); at; at = json_object_iter_next(all, at)) {
+		const json_t *one = json_object_iter_value(at);
+		const json_t *devices = json_object_get(one, "devices");
+		todo_begin(v, false,
+			   ui_text(_("%s reports that your shipment is incomplete"),
+				   foreign(text_in(one, "title"))));
+		for (size_t i = 0; i < json_array_size(devices) && i < DISKS_MAX; i++)
+			html(v, "%s%s", i ? ", " : "",
+			     device_link(json_string_value(json_array_get(devices, i)), ""));
+		todo_buttons(v);
+		tray_button(v, "lost_shipment", json_object_iter_key(at), _("Record the loss…"));
+		todo_end(v, NULL, NULL);
+	}
+}
+
 static void write_deliveries(struct visit *v, const struct deliveries *all, bool has_begun)
 {
 	for (const struct delivery *d = all->at; d < all->at + all->count; d++) {
@@ -208,9 +268,7 @@ static void write_deliveries(struct visit *v, const struct deliveries *all, bool
 			html(v, "%s · ", foreign(d->title));
 			html(v, _("arrived: %u of %u"), d->arrived, d->arrived + d->missing);
 		} else {
-			begin_item(v, ui_tile(UI_PLAIN, ICON("truck")), foreign(d->title));
-			html(v, dngettext("trac", "%u device", "%u devices", d->missing),
-			     d->missing);
+			begin_delivery(v, foreign(d->title), d->missing);
 		}
 		todo_buttons(v);
 		tray_button(v, d->name.is_donor ? "donor" : "lot", d->name.name,
@@ -220,6 +278,18 @@ static void write_deliveries(struct visit *v, const struct deliveries *all, bool
 				    _("Close the delivery…"));
 		todo_end(v, NULL, NULL);
 	}
+}
+
+static void write_expected(struct visit *v, const struct deliveries *all)
+{
+	if (!count_deliveries(all, false) && !json_object_size(all->incoming))
+		return;
+	ui_card_begin(v, _("Expected deliveries"), "");
+	html(v, "<ul class=\"rows todo\">\n");
+	write_deliveries(v, all, false);
+	write_incoming(v, all->incoming);
+	html(v, "</ul>\n");
+	ui_card_end(v);
 }
 
 /* --- what earlier versions of these pages had noted and not recorded --- */
@@ -261,7 +331,7 @@ static bool set_aside(void *left_events, const struct fault *why)
 	const struct left_events *left = left_events;
 	return why->about.codes
 	       && waiting_keep_action(left->home, "trac app", &left->event[why->about.line - 1],
-				      action_now().id, why, &(struct fault){ 0 })
+				      why, &(struct fault){ 0 })
 			  == 0;
 }
 
@@ -336,7 +406,8 @@ static void write_flow(struct visit *v, const struct overview *o)
 {
 	const struct stock *s = &o->devices;
 	const uint64_t *at = s->at_step, reserved = s->stage[STATE_RESERVED].count;
-	const unsigned deliveries = o->deliveries.count + o->deliveries.senders;
+	const unsigned deliveries = o->deliveries.count
+				    + (unsigned)json_object_size(o->deliveries.incoming);
 	const size_t awaited = json_object_size(o->deliveries.missing);
 	html(v, "<ol class=\"figures flow\" aria-label=\"%s\">\n", _("Devices by stage"));
 	write_stage(v, "/devices?step=expected", ICON("truck"), _("Awaited"),
@@ -454,6 +525,7 @@ static int write_priorities(struct visit *v, const struct overview *o, struct fa
 	write_disks(v, &o->disks, false);
 	import_questions_write(v, false);
 	write_deliveries(v, &o->deliveries, true);
+	write_strayed(v, o->deliveries.strayed);
 	write_after_sales(v, o->devices.in_repair);
 	write_late_loans(v, &o->devices);
 	write_unreceived(v, o->devices.unreceived);
@@ -521,13 +593,8 @@ static int write_home(struct visit *v, const struct overview *o, struct fault *f
 	html(v, "<div class=\"cols\">\n<div class=\"stack\">\n");
 	if (write_priorities(v, o, f) < 0)
 		return -1;
-	if (count_deliveries(&o->deliveries, false)) {
-		ui_card_begin(v, _("Expected deliveries"), "");
-		html(v, "<ul class=\"rows todo\">\n");
-		write_deliveries(v, &o->deliveries, false);
-		html(v, "</ul>\n");
-		ui_card_end(v);
-	}
+	write_expected(v, &o->deliveries);
+	write_outgoing(v, o->deliveries.outgoing);
 	html(v, "</div>\n<div class=\"stack\">\n");
 	if (!*v->who->name)
 		who_ask(v);

@@ -122,8 +122,7 @@ static int write_shipments(struct visit *v, struct fault *f)
 				 .french = v->page.french,
 				 .sink = &answer_lines,
 				 .ctx = &lines };
-	int rc = query_ask(&k, v->web->c->home, watch_name(WATCH_LIMBO),
-			   TRAC__LOOKUP_SCOPE__LOOKUP_WATCH, f);
+	int rc = limbo_ask(&k, v->web->c->home, f);
 	ui_card_begin(v, _("Sent and never arrived"), "");
 	if (rc == 0)
 		rc = limbo_say(&b) < 0 ? -1 : 0;

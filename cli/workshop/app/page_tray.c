@@ -511,7 +511,9 @@ static int find_lacking(struct visit *v, struct load *l, struct fault *f)
 		else if (at->place == TRAY_DUE)
 			l->lacking[l->lacking_count++] = at;
 	}
-	return l->kind && l->kind->is_gift ? drop_arrived(v, l, f) : 0;
+	return l->kind && (l->kind->is_gift || l->kind->id == ACTION_ARRIVED)
+		       ? drop_arrived(v, l, f)
+		       : 0;
 }
 
 static void write_due(struct visit *v, const struct load *l)

@@ -122,6 +122,29 @@ int tray_recorded(struct visit *v, const struct selection *a, bool was_tray)
 
 /* --- what its buttons do --- */
 
+/* Puts the devices of a shipment on the tray: as expected ones, or to record that they are missing
+ * or lost. */
+static int fill_shipment(struct visit *v, struct tray *mine, const char *what, int64_t now_ms,
+			 struct fault *f)
+{
+	const bool is_lost = !strcmp(what, "lost_shipment"), arrives = !strcmp(what, "shipment");
+	const enum action_id act = is_lost   ? ACTION_LOST
+				   : arrives ? ACTION_ARRIVED
+					     : ACTION_NOT_COMING;
+	struct deliveries all = { .missing = json_object() };
+	int rc = 0;
+	deliveries_add_shipments(&all, v->web->c->home);
+	const json_t *shipment = json_object_get(is_lost ? all.strayed : all.incoming,
+						 visit_arg(v, "code"));
+	const json_t *devices = json_object_get(shipment, "devices");
+	snprintf(mine->act, sizeof mine->act, "%s", activity_name(act));
+	for (size_t i = 0; rc == 0 && i < json_array_size(devices); i++)
+		rc = tray_put(mine, json_string_value(json_array_get(devices, i)),
+			      arrives ? TRAY_DUE : TRAY_ON, now_ms, f);
+	deliveries_clear(&all);
+	return rc;
+}
+
 /* A delivery fills the tray with expected devices. The devices of one step, those
  * that were never received, and the rest of a delivery that is closed, are put on it at once. */
 static int fill(struct visit *v, struct tray *mine, const char *what, int64_t now_ms,
@@ -292,6 +315,9 @@ static int web_tray(struct visit *v, struct fault *f)
 		if (!strcmp(fills[i], what))
 			rc = fill(v, &filled, what, clock_now_ms(), f);
 	}
+	if (!strcmp(what, "shipment") || !strcmp(what, "close_shipment")
+	    || !strcmp(what, "lost_shipment"))
+		rc = fill_shipment(v, &filled, what, clock_now_ms(), f);
 	if (rc == 0)
 		rc = trays_open(&t, v->web->c->home, true, f);
 	if (rc == 0)

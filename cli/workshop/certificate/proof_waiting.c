@@ -1,12 +1,14 @@
-/* The rows of a donor's lists that wait in trac review. No event has them, so a certificate that
- * did not mention them would silently count fewer devices than the donor announced. */
+/* What the node holds, but has not recorded. A certificate that ignored it could count fewer
+ * devices than the donor announced, or count one as erased that is not. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/core/fields/fields.h"
 #include "cli/core/output/lang.h"
+#include "cli/core/recording/recording.h"
 #include "cli/core/review/review.h"
 #include "cli/workshop/certificate/proof_work.h"
+#include "cli/workshop/import/import.h"
 
 /* Whether the date, if the row has one that is well formed, is in another year. */
 static bool is_other_year(const char *date, unsigned year)
@@ -57,17 +59,56 @@ static void add_name(struct proof_work *w, const struct fields *row, unsigned li
 		snprintf(end, room, _("%sline %u"), comma, line);
 }
 
+/* The row may be the return or the failed wipe that makes the device's erasure void. */
+static int check_erased(const struct proof_work *w, const json_t *waiting, struct fault *f)
+{
+	for (unsigned i = 0; json_object_size(waiting) && i < w->proof.count; i++) {
+		const struct donor_device *d = &w->proof.device[i];
+		const struct life *l = &w->proof.lives->life[d->life];
+		for (unsigned k = 0; d->clean && d->has_disk && k < l->ident_count; k++) {
+			if (json_object_get(waiting, l->ident[k].value))
+				return fault_set(
+					f, FAULT_INPUT,
+					"%s cannot be certified as erased while a row about "
+					"it waits. Accept or dismiss that row first: run "
+					"trac review",
+					l->ident[k].value);
+		}
+	}
+	return 0;
+}
+
+int proof_record_inbox(const struct proof_work *w, struct fault *f)
+{
+	struct inbox in;
+	unsigned urgent = 0;
+	const int rc = inbox_load(&in, w->home, f);
+	for (unsigned i = 0; i < in.bench_count; i++)
+		urgent += in.bench[i].urgent;
+	inbox_clear(&in);
+	if (rc < 0 || !urgent)
+		return rc;
+	const struct import_caller caller = { w->home, .wants_result = true };
+	if (inbox_record_failures(&caller, f) == 0)
+		return 0;
+	return fault_prefix(f,
+			    "no certificate is made while the inbox has a failed wipe that is not "
+			    "recorded");
+}
+
 int proof_find_waiting(struct proof_work *w, struct fault *f)
 {
 	struct waiting list;
-	int rc = waiting_open(&list, w->home, f);
+	json_t *devices = json_object();
+	int rc = waiting_open_pending(&list, w->home, f);
 	w->frame.waiting_names = w->waiting_names;
 	for (unsigned i = 0; rc == 0 && i < list.count; i++) {
 		const struct waiting_item *item = &list.item[i];
 		struct fields row = { 0 };
 		struct fault ignored;
-		if (item->state == ITEM_WAITS && item->row
-		    && fields_from_json(&row, item->row, strlen(item->row), &ignored) == 0
+		if (!strcmp(item->format, "list"))
+			backlog_add_item_keys(item->row, NULL, devices);
+		if (item->row && fields_from_json(&row, item->row, strlen(item->row), &ignored) == 0
 		    && is_of_certificate(w, &row)) {
 			if (w->frame.waiting <= PROOF_NAMES_MAX)
 				add_name(w, &row, item->line);
@@ -76,5 +117,8 @@ int proof_find_waiting(struct proof_work *w, struct fault *f)
 		fields_clear(&row);
 	}
 	waiting_close(&list);
+	if (rc == 0)
+		rc = check_erased(w, devices, f);
+	json_decref(devices);
 	return rc;
 }

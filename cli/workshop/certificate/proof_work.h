@@ -47,7 +47,10 @@ bool proof_narrow(struct view *v, const struct donation *p, struct buffer *out);
 /* Asks the person who is there of devices that seem to have come under another serial than they
  * were announced, records the answers, and looks the devices up again. */
 int proof_ask_pairs(struct proof_work *w, struct fault *f);
-/* Finds the rows of the donor's lists that wait in trac review, for the frame. */
+/* Records the failed wipes that wait in the inbox. */
+int proof_record_inbox(const struct proof_work *w, struct fault *f);
+/* Finds the rows of the donor's lists that wait in trac review, for the frame. Fails if a row is
+ * about a device that would count as erased. */
 int proof_find_waiting(struct proof_work *w, struct fault *f);
 /* Writes the reports of erasures into a folder beside the certificate (proof_reports.c). */
 int proof_write_reports(struct proof_work *w, struct fault *f);

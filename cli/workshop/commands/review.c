@@ -54,7 +54,7 @@ static int decide(const struct context *c, struct review_request *q, struct faul
 {
 	struct fault later;
 	q->decided = c->json ? json_array() : NULL;
-	int rc = review_decide(q, f);
+	int rc = q->is_retry ? review_retry(q, f) : review_decide(q, f);
 	for (size_t k = 0; k < json_array_size(q->decided); k++)
 		rc |= json_print(c->out, json_incref(json_array_get(q->decided, k)),
 				 rc < 0 ? &later : f);
@@ -73,6 +73,14 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 				    .date = given(a, "date"),
 				    .reason = given(a, "reason") };
 	struct buffer items = { .max = SIZE_MAX };
+	if (given(a, "retry") && (accepted || dismissed || q.count || q.date))
+		return fault_set(f, FAULT_USAGE,
+				 "--retry cannot be used with other options or fields");
+	if (given(a, "retry")) {
+		q.is_retry = true;
+		q.items = given(a, "retry");
+		return decide(c, &q, f);
+	}
 	if (accepted && dismissed)
 		return fault_set(f, FAULT_USAGE, "--accept and --dismiss cannot be used together");
 	/* Further numbers may precede the fields. */
@@ -101,6 +109,9 @@ static const struct option_row option[] = {
 	  N_("record item N, or several items (2-6 or 2,3,5); FIELD=VALUE applies to each item") },
 	{ "dismiss", 0, "N", false,
 	  N_("dismiss item N, or several items (2-6 or 2,3,5), without recording them") },
+	{ "retry", 0, "N", false,
+	  N_("record those of the items that no longer contradict anything; this also happens "
+	     "whenever you record an event of their device") },
 	{ "date", 0, "DATE", false,
 	  N_("the date of items whose own date is missing or rejected; also corrects the date of "
 	     "a report that you accept alone. mtime uses the file's modification time") },
@@ -134,8 +145,8 @@ const struct verb verb_review = {
 		"ITEM: {\"number\": N, \"state\": \"waits\", \"accepted\" or \"dismissed\", \"file\",\n"
 		" \"sha256\", \"format\", \"line\": N, \"what\", \"why\", \"reason\", \"at\": time,\n"
 		" \"what_parts\", \"why_parts\": the templates of \"what\" and \"why\",\n"
-		" \"row\": the fields of the imported row,\n"
-		" \"event\": the reference of its event (if undone, the item waits again),\n"
+		" \"row\": the fields of the imported row, while it waits,\n"
+		" \"event\": the reference of its event (if undone, a file waits again),\n"
 		" \"likely\": the serial of the device that is probably meant,\n"
 		" \"may_be_other\": true if another device has its serial, so serial=none is accepted,\n"
 		" \"questions\": the values to ask for, [{\"field\", \"ask\", \"help\", \"value\",\n"

@@ -88,6 +88,7 @@ static bool is_listed(const char *title, struct meaning *out)
 			: !strcmp(how, "label") ? HOW_LABEL
 			: !strcmp(how, "note") ? HOW_NOTE : !strcmp(how, "disk") ? HOW_DISK
 			   : !strcmp(how, "added") ? HOW_ADDED
+			   : !strcmp(how, "later") ? HOW_LATER
 			   : !strcmp(how, "part") ? HOW_PART
 			   : !strcmp(how, "reset") ? HOW_RESET
 			: out->lock > 0 ? HOW_LOCK : HOW_PLAIN;

@@ -18,6 +18,7 @@ enum how {
 	HOW_DISK,            /* Its cells describe a disk, as "disk2.type" does. */
 	HOW_PART,            /* Its cells show further devices: see list_parts.c. */
 	HOW_ADDED,           /* Version 1.2.0 did not read it, so older ids lack its field. */
+	HOW_LATER,           /* Version 2.0.0 did not read it, so older ids lack its field. */
 	HOW_LOCK,         /* Its cells state whether a device has a lock. */
 };
 

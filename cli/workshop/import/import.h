@@ -114,6 +114,7 @@ struct review_request {
 	struct import_caller caller;
 	const char *items; /* a number, or a list such as "2-6,8" */
 	bool dismisses;
+	bool is_retry;      /* An acceptance confirms nothing. */
 	const char *reason; /* for a dismissal; the observer is asked if it is NULL */
 	char *const *field; /* for an acceptance: "FIELD=VALUE" */
 	int count;
@@ -122,6 +123,8 @@ struct review_request {
 };
 /* Accepts or dismisses the items, until one is refused. */
 int review_decide(const struct review_request *q, struct fault *f);
+/* Records those of the items that no rule refuses any more. The others go on waiting. */
+int review_retry(const struct review_request *q, struct fault *f);
 bool review_is_numbers(const char *word);
 
 /* These describe the items that wait, or all of them. */

@@ -79,6 +79,8 @@ static int take_event(struct reading *r, const char *text, size_t size, unsigned
 		rc = check_amounts(r, &a.fields, line, &bad) < 0
 			|| made_id_add_fields(b->id_name, &a.fields, &a.made, &bad) < 0 ? -1
 			: batch_add_action(b, &a, &bad);
+	if (rc < 0 && !b->options.is_dry_run && b->client.fd >= 0)
+		action_sign_failure(b->client.home, &a.fields, &(struct fault){ 0 });
 	action_clear(&a);
 	r->good += rc == 0;
 	if (rc == 0)

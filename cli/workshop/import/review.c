@@ -25,6 +25,7 @@ const struct review_reason review_reason[REVIEW_REASONS] = {
 	{ N_("unusable"), "inutilisable", N_("It cannot be used") },
 	{ N_("other"), "autre", N_("Another reason") },
 };
+[[maybe_unused]] static const char reason_of_tracd[] = N_("expired");
 
 json_t *review_json(const struct waiting_item *i)
 {
@@ -58,8 +59,9 @@ static void review_file(const struct waiting *r, const struct waiting_item *i,
 {
 	char name[FILE_NAME_SHORT];
 	unsigned needed = 1;
-	for (unsigned k = 0; k < r->count; k++)
-		needed = file_steps(i->file, r->item[k].file, needed);
+	json_t *paths = waiting_namesakes(r, i);
+	for (void *at = json_object_iter(paths); at; at = json_object_iter_next(paths, at))
+		needed = file_steps(i->file, json_object_iter_key(at), needed);
 	file_name_end(i->file, 1, needed, name);
 	if (i->row && i->line)
 		snprintf(out, REVIEW_FILE_SIZE, _("%s, line %u"), name, i->line);
@@ -170,67 +172,61 @@ static const char *reason_typed(const char *typed, struct fault *f)
 	return NULL;
 }
 
-static int leave_out(const struct import_caller *c, struct waiting *r, struct waiting_item *i,
-		     const char *reason, struct fault *f)
+/* The items of one command. */
+struct several {
+	const struct review_request *request;
+	struct waiting list;
+	struct day_said day;
+	unsigned done, left;           /* left: they go on waiting */
+	json_t *devices;               /* those of the decided items, as keys */
+	json_t *dismissed;             /* [number, has a copy, is a failure] until they are saved */
+};
+
+static int dismiss(struct several *s, struct waiting_item *i, struct fault *f)
 {
-	const bool has_copy = !review_is_list(i) && !i->row;
-	struct client client;
-	struct fault ignored;
-	if (waiting_check_unchanged(r, i, f) < 0)
+	const char *typed = s->request->reason;
+	const bool asks = !typed && observer_can_ask();
+	if (i->state != ITEM_WAITS)
+		return review_decided(i, f);
+	const char *reason = asks ? review_ask_reason(&s->list, i, f) : reason_typed(typed, f);
+	if (!reason || waiting_check_unchanged(&s->list, i, f) < 0)
 		return -1;
+	json_array_append_new(s->dismissed,
+			      json_pack("[ibb]", (int)i->number, !review_is_list(i) && !i->row,
+					(i->about.causes & CAUSE_FAILED_WIPE) != 0));
 	waiting_dismiss(i, reason);
-	if (waiting_save(r, f) < 0)
-		return -1;
-	/* deletes the copy of the file that tracd keeps; rows of lists have none */
-	if (has_copy && waiting_is_whole(r, i)) {
-		if (client_open(&client, c->home, &ignored) == 0)
-			attach_delete(&client, i->kept.b, &ignored);
-		client_close(&client);
-	}
-	return 0;
+	return asks ? waiting_save(&s->list, f) : 0;
 }
 
-static int dismiss(const struct review_request *q, const char *number, struct fault *f)
+/* Stores the dismissals in one transaction, and deletes the copies of files that tracd keeps. */
+static int finish_dismissals(struct several *s, struct fault *f)
 {
-	const struct import_caller *c = &q->caller;
-	struct waiting r;
-	const char *typed = q->reason;
-	const bool asks = !typed && observer_can_ask();
-	const char *reason = asks ? NULL : reason_typed(typed, f);
-	if (!asks && !reason)
+	struct client client = { .fd = -1 };
+	struct fault ignored;
+	if (waiting_save(&s->list, f) < 0)
 		return -1;
-	int rc = waiting_open(&r, c->home, f);
-	struct waiting_item *i = rc == 0 ? review_find_number(&r, number, f) : NULL;
-	if (i && i->state != ITEM_WAITS) {
-		review_decided(i, f);
-		i = NULL;
-	}
-	const bool is_failure = i && i->about.causes & CAUSE_FAILED_WIPE;
-	if (i && asks)
-		reason = review_ask_reason(&r, i, f);
-	rc = i && reason ? leave_out(c, &r, i, reason, f) : -1;
-	if (rc == 0)
+	for (size_t k = 0; k < json_array_size(s->dismissed); k++) {
+		int number, has_copy, is_failure;
+		json_unpack(json_array_get(s->dismissed, k), "[ibb]", &number, &has_copy,
+			    &is_failure);
+		const struct waiting_item *i = waiting_number(&s->list, (unsigned)number);
+		if (has_copy && waiting_is_whole(&s->list, i)
+		    && (client.fd >= 0 || client_open(&client, s->list.home, &ignored) == 0))
+			attach_delete(&client, i->kept.b, &ignored);
 		observer_explain(_("dismissed: %s\n"), safe(i->file));
-	if (rc == 0 && is_failure)
-		observer_explain(_("Any failed wipe that was already recorded from a report "
-				      "stays on record. That disk does not count as erased until "
-				      "it is wiped again.\n"));
-	if (rc == 0)
-		json_array_append_new(q->decided, review_json(i));
-	waiting_close(&r);
-	return rc;
+		if (is_failure)
+			observer_explain(_("Any failed wipe that was already recorded from a report "
+					      "stays on record. That disk does not count as erased until "
+					      "it is wiped again.\n"));
+		json_array_append_new(s->request->decided, review_json(i));
+	}
+	client_close(&client);
+	return 0;
 }
 
 /* --- several at once: 2-6,8 9, each as if it were given alone --- */
 
 #define NUMBERS "0123456789,-"
-
-struct several {
-	const struct review_request *request;
-	struct waiting before;          /* what waited at the start */
-	struct day_said day;
-	unsigned done, left;           /* left: they go on waiting */
-};
 
 bool review_is_numbers(const char *word)
 {
@@ -264,34 +260,31 @@ static int several_check(const char *word, struct fault *f)
 
 static int decide_item(struct several *s, const char *number, struct fault *f)
 {
-	return s->request->dismisses ? dismiss(s->request, number, f)
-				     : review_accept(s->request, number, &s->day, f);
+	struct waiting_item *i = review_find_number(&s->list, number, f);
+	if (!i)
+		return -1;
+	backlog_add_item_keys(i->row, i->likely, s->devices);
+	return s->request->dismisses ? dismiss(s, i, f)
+				     : review_accept(s->request, &s->list, i->number, &s->day, f);
 }
 
 static int decide_one(struct several *s, unsigned number, struct fault *f)
 {
-	const struct waiting_item *was = waiting_number(&s->before, number);
-	const bool waited = was && was->state == ITEM_WAITS;
+	const struct waiting_item *was = waiting_number(&s->list, number);
 	struct fault why;
 	char text[16];
-	int rc = 0;
-	/* decided so before: the same command goes on where somebody left it */
+	int rc;
+	/* The same command goes on where somebody left it, and one item may settle others. */
 	if (was && was->state == (s->request->dismisses ? ITEM_DISMISSED : ITEM_ACCEPTED)) {
 		review_decided(was, &why);
-		observer_refuse_answer(&why);
+		if (was->was_pending)
+			s->done++;
+		else
+			observer_refuse_answer(&why);
 		return 0;
 	}
-	/* an inventory that was accepted just now settles the wipes that waited for it */
-	if (s->done && waited) {
-		struct waiting now;
-		rc = waiting_open(&now, s->request->caller.home, f);
-		const struct waiting_item *is = rc == 0 ? waiting_number(&now, number) : NULL;
-		if (rc == 0)
-			rc = !is || is->state != ITEM_WAITS;
-		waiting_close(&now);
-	}
 	snprintf(text, sizeof text, "%u", number);
-	if (rc == 0 && (rc = decide_item(s, text, f)) > 0) {
+	if ((rc = decide_item(s, text, f)) > 0) {
 		observer_refuse_answer(f);
 		s->left++;
 		return 0;
@@ -313,31 +306,95 @@ static int decide_word(struct several *s, const char *word, struct fault *f)
 	return rc;
 }
 
-int review_decide(const struct review_request *q, struct fault *f)
+/* What names a device or a disk is said of one item, or several would become one. */
+static int check_shared_fields(const struct review_request *q, struct fault *f)
 {
-	struct several s = { .request = q };
 	struct fields said = { 0 };
-	if (!review_is_numbers(q->items) || !strpbrk(q->items, ",-"))
-		return decide_item(&s, q->items, f) ? -1 : 0;
-	s.day.has_several = true;
-	/* what names a device or a disk is said of one item: else several would become one */
-	int rc = several_check(q->items, f);
-	if (rc == 0)
-		rc = fields_add_words(&said, NULL, q->field, q->count, f);
+	int rc = fields_add_words(&said, NULL, q->field, q->count, f);
 	if (rc == 0 && (fields_device(&said) || fields_value(&said, "device")
 			|| fields_value(&said, "medium.serial")))
 		rc = fault_set(f, FAULT_USAGE, "a serial number applies to only one device. Accept "
 					       "each item separately");
 	fields_clear(&said);
-	if (rc < 0)
+	return rc;
+}
+
+static int decide_all(struct several *s, struct fault *f)
+{
+	const struct review_request *q = s->request;
+	if (!review_is_numbers(q->items) || !strpbrk(q->items, ",-"))
+		return decide_item(s, q->items, f) ? -1 : 0;
+	s->day.has_several = true;
+	if (several_check(q->items, f) < 0 || check_shared_fields(q, f) < 0
+	    || decide_word(s, q->items, f) < 0)
 		return -1;
-	rc = waiting_open(&s.before, q->caller.home, f);
-	if (rc == 0)
-		rc = decide_word(&s, q->items, f);
-	waiting_close(&s.before);
-	if (rc == 0 && s.left)
-		rc = fault_set(f, FAULT_USAGE, "items recorded: %u; items that still need an "
-					       "answer: %u", s.done, s.left);
+	return !s->left ? 0
+		: fault_set(f, FAULT_USAGE, "items recorded: %u; items that still need an "
+					    "answer: %u", s->done, s->left);
+}
+
+int review_decide(const struct review_request *q, struct fault *f)
+{
+	struct several s = { q, .devices = json_object(), .dismissed = json_array() };
+	struct fault later;
+	int rc = waiting_open(&s.list, q->caller.home, f) < 0 ? -1 : decide_all(&s, f);
+	if (json_array_size(s.dismissed) && finish_dismissals(&s, rc < 0 ? &later : f) < 0)
+		rc = -1;
+	waiting_close(&s.list);
+	backlog_judge_again(q->caller.home, s.devices, observer_explains());
+	json_decref(s.devices);
+	json_decref(s.dismissed);
+	return rc;
+}
+
+/* --- judging items again --- */
+
+/* Returns true if it has recorded an item. A row stays behind an earlier one that still waits. */
+static bool retry_once(struct several *s, const json_t *chosen)
+{
+	json_t *blocked = json_object();
+	bool has_recorded = false;
+	for (unsigned k = 0; k < s->list.count; k++) {
+		const struct waiting_item *i = &s->list.item[k];
+		json_t *keys = json_object();
+		char number[16];
+		struct fault why;
+		snprintf(number, sizeof number, "%u", i->number);
+		if (i->state == ITEM_WAITS && !waiting_is_back(i))
+			backlog_add_item_keys(i->row, i->likely, keys);
+		const bool is_row = i->row,
+			   is_behind = i->about.codes & WARNING_BIT(WARNING_BEHIND_REVIEW);
+		const bool is_due = json_object_size(keys) && i->about.codes
+				    && json_object_get(chosen, number)
+				    && !(is_behind && backlog_keys_meet(keys, blocked));
+		if (is_due && review_accept(s->request, &s->list, i->number, &s->day, &why) == 0)
+			has_recorded = true;
+		else if (is_row)
+			json_object_update(blocked, keys);
+		json_decref(keys);
+	}
+	json_decref(blocked);
+	return has_recorded;
+}
+
+int review_retry(const struct review_request *q, struct fault *f)
+{
+	struct several s = { .request = q };
+	json_t *chosen = json_object();
+	unsigned long from, to;
+	char number[24];
+	const int rc = several_check(q->items, f) < 0 ? -1
+						      : waiting_open(&s.list, q->caller.home, f);
+	for (const char *at = q->items; rc == 0 && *at && next_range(&at, &from, &to);) {
+		for (; from <= to && from <= s.list.last; from++) {
+			snprintf(number, sizeof number, "%lu", from);
+			json_object_set_new(chosen, number, json_true());
+		}
+	}
+	while (rc == 0 && retry_once(&s, chosen))
+		continue;
+	waiting_close(&s.list);
+	json_decref(chosen);
 	return rc;
 }
 

@@ -70,8 +70,8 @@ struct acceptance {
 };
 
 /* Returns 1 if the item goes on waiting, as the person does not know enough yet; *f says so. */
-int review_accept(const struct review_request *args, const char *number, struct day_said *before,
-		  struct fault *f);
+int review_accept(const struct review_request *args, struct waiting *list, unsigned number,
+		  struct day_said *before, struct fault *f);
 /* Asks tracd which device has the disk of the wipe. */
 int accept_look(struct acceptance *a, struct fault *f);
 /* Forgets the device that a provisional failure has assumed: the disk is in none. */

@@ -640,9 +640,11 @@ static int accept_one(struct acceptance *a, struct waiting_item *item,
 						 "a whole file of devices, not a single row. "
 						 "Import that file with trac import", item->number);
 	}
+	if (item->state != ITEM_WAITS && !item->row && !strcmp(item->format, "list"))
+		return review_decided(item, f);
 	int rc = fields_add_words(&a->said, review_kind(item), args->field, args->count, f);
 	if (rc == 0)
-		rc = take_confirmation(a, f);
+		rc = args->is_retry ? 0 : take_confirmation(a, f);
 	const char *serial = fields_value(&a->said, "serial");
 	a->is_other = item->row && serial && answer_is_none(serial);
 	if (a->is_other)
@@ -741,7 +743,22 @@ static void accept_tell(const struct acceptance *a)
 	}
 }
 
-int review_accept(const struct review_request *args, const char *number,
+/* A row that is still refused shows the present reason, which its acceptance then confirms. */
+static void update_reason(struct waiting *r, const struct waiting_item *item,
+			  const struct fault *why)
+{
+	struct waiting_item like = *item;
+	if (!item->row || !why->about.codes)
+		return;
+	like.why = (char *)why->text;
+	like.why_parts = (char *)why->parts;
+	like.what_parts = like.likely = NULL;
+	like.about = why->about;
+	waiting_add(r, &like);
+	waiting_save(r, &(struct fault){ 0 });
+}
+
+int review_accept(const struct review_request *args, struct waiting *list, unsigned number,
 		  struct day_said *before, struct fault *f)
 {
 	struct import *i = calloc(1, sizeof *i);
@@ -749,15 +766,18 @@ int review_accept(const struct review_request *args, const char *number,
 	const struct import_caller *c = i->c = &args->caller;
 	i->batch.client.fd = -1;
 	home_commune(c->home, i->commune);
-	int rc = waiting_open(&i->review, c->home, f);
-	struct waiting_item *item = rc == 0 ? review_find_number(&i->review, number, f) : NULL;
+	i->review = *list;
+	struct waiting_item *item = waiting_number(&i->review, number);
 	char path[PATH_MAX];                   /* the item may move */
-	snprintf(path, sizeof path, "%s", item ? item->file : "");
+	snprintf(path, sizeof path, "%s", item->file);
 	a.item = item;
-	rc = item ? batch_open(&i->batch, c->home, f) : -1;
+	int rc = batch_open(&i->batch, c->home, f);
 	i->batch.options.reports_names = i->batch.options.reports_warnings = observer_explains();
+	i->batch.options.is_of_review = true;
 	if (rc == 0)
 		rc = accept_one(&a, item, args, f);
+	if (rc < 0 && args->is_retry)
+		update_reason(&i->review, waiting_number(&i->review, number), f);
 	if (rc == 0) {
 		review_keep_day(&a);
 		accept_tell(&a);
@@ -769,7 +789,7 @@ int review_accept(const struct review_request *args, const char *number,
 	fields_clear(&a.said);
 	fields_clear(&a.asked.identity);
 	batch_close(&i->batch);
-	waiting_close(&i->review);
+	*list = i->review;
 	free(i);
 	return rc < 0 && a.is_left ? 1 : rc;
 }

@@ -109,8 +109,9 @@ static bool is_unclean(const struct donor_device *at)
 static const Trac__Event *departure_of(const struct life *l)
 {
 	const bool has_left = l->state == STATE_DISTRIBUTED || l->state == STATE_IN_TRANSFER;
-	const struct life_input *at = has_left ? life_since(l) : NULL;
-	return at ? at->event : NULL;
+	const uint64_t kinds = EVENT_KIND(MADE_AVAILABLE) | EVENT_KIND(TRANSFER_SENT);
+	const struct life_line *last = has_left ? life_find_last(l, ANY_CYCLE, kinds) : NULL;
+	return last ? last->input->event : NULL;
 }
 
 /* Writes the price of a device, and adds it to the total. A hand-back after a repair is no sale. */

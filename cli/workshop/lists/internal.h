@@ -85,6 +85,7 @@ struct list_counts {
 	unsigned nameless;           /* without the number of their donor */
 	unsigned no_sensitivity;     /* of a donor who has not stated the sensitivity */
 	unsigned mended, here, back; /* with a corrected donor, already in stock, and undone */
+	unsigned completed;          /* rows that have added to a recorded arrival */
 	unsigned locks, described;   /* with a new lock, and with new disks */
 	unsigned wipes, not_reset;   /* of a list of wipes: successful, and not wiped yet */
 	unsigned renumbering;        /* the events of the edits of numbers, which are in no batch */
@@ -340,6 +341,10 @@ int known_announce(struct list_plan *i, struct fault *f);
 int known_check_rows(struct list_plan *i, struct fault *f);
 /* Adds the action of a row to the batch, unless the log has it in another form. */
 int known_add_row(struct list_plan *i, struct action *a, struct fault *f);
+/* Handles a row about a device that has that arrival, and is still here. Returns 1 if nothing more
+ * is to be done, 0 if the action is to be added, or -1. */
+int arrival_repeat(struct list_plan *i, struct action *a, const struct life_input *arrival,
+		   bool is_same_day, const struct view *v, struct fault *f);
 /* Reports to the observer how many rows were skipped and why, and how many devices were recorded as
  * locked. */
 void known_explain_rows(const struct list_plan *i);

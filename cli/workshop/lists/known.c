@@ -6,7 +6,7 @@
  *	nothing                        the row is recorded
  *	the same, of another donor     that is corrected: it came once, from the one named now
  *	the same, taken back           nothing, unless somebody says --again
- *	here since another day         nothing, unless somebody says --again
+ *	here already                   its arrival gets what it lacks, unless somebody says --again
  */
 #include <inttypes.h>
 #include <stdlib.h>
@@ -159,22 +159,34 @@ static bool may_be_other_device(const struct life *life, const struct fields *l)
 	       || (own && *own->scope && *row.scope && !life_serial(life, row.value, row.scope));
 }
 
-/* Writes the day since which the device of the row is here, if that is another one. */
-static bool is_here(const struct list_plan *i, const struct fields *l, const struct view *v,
-		    char since[TIME_TEXT])
+static bool is_arrival_row(const struct fields *l)
 {
 	const char *kind = fields_value(l, "kind");
 	const struct kind *k = kind ? kind_by_name(kind) : NULL;
+	return k && k->tag == TRAC__EVENT__BODY_RECEIVED && name_of_row(l, false);
+}
+
+/* Returns the arrival of a device that is here, if the row states an arrival too. */
+static const struct life_input *find_arrival(const struct list_plan *i, const struct fields *l,
+					     const struct view *v)
+{
 	const struct life_input *at = NULL;
-	for (unsigned n = 0; n < v->lives.count && !at; n++) {
+	for (unsigned n = 0; n < v->lives.count && !at && is_arrival_row(l); n++) {
 		const struct life *life = &v->lives.life[n];
 		if (life_is_here(life) && !strcmp(life->holder, i->batch->member)
 		    && !life_is_other_phone(life, l) && !may_be_other_device(life, l)
 		    && (life_imei(life) || !life_shared_serial(life)))
 			at = life_arrival(life, life->holder);
 	}
-	if (!at || !name_of_row(l, false) || !k || k->tag != TRAC__EVENT__BODY_RECEIVED
-	    || row_is_of_day(l, at->event))
+	return at;
+}
+
+/* Writes the day since which the device of the row is here, if that is another one. */
+static bool is_here(const struct list_plan *i, const struct fields *l, const struct view *v,
+		    char since[TIME_TEXT])
+{
+	const struct life_input *at = find_arrival(i, l, v);
+	if (!at || row_is_of_day(l, at->event))
 		return false;
 	date_text(at->event->time_ms, event_zone(at->event), i->request->french, since);
 	return true;
@@ -315,7 +327,7 @@ static void look(struct list_plan *i, const struct fields *l, bool by_tag, struc
 {
 	struct fault ignored;                  /* tracd tells again when the row is sent */
 	const char *name = name_of_row(l, by_tag);
-	if (!name || fields_value(l, "id") || !needs_lookup(i, name))
+	if (!name || fields_value(l, "id") || !(is_arrival_row(l) || needs_lookup(i, name)))
 		return;
 	i->known.asked++;
 	batch_look_fields(i->batch, l, name, v, &ignored);
@@ -381,7 +393,7 @@ static int add_row(struct list_plan *i, struct action *a, const struct view *v, 
 {
 	struct fields *l = &a->fields;
 	struct batch *b = i->batch;
-	char since[TIME_TEXT], date[30];
+	char date[30];
 	struct hash h;
 	const Trac__Event *wrong = find_wrong(i, l, v);
 	const struct life_line *line;
@@ -426,12 +438,12 @@ static int add_row(struct list_plan *i, struct action *a, const struct view *v, 
 		i->known.rows++;
 		return add_with_id(b, a, f);
 	}
-	const bool here = !i->option.again && is_here(i, l, v, since);
-	i->count.here += here;
-	i->known.rows += here;
-	if (!here && date_before_work(i, l, v, f) < 0)
-		return -1;
-	return here ? 0 : batch_add_action(b, a, f);
+	const struct life_input *here = i->option.again ? NULL : find_arrival(i, l, v);
+	const int repeats = here ? arrival_repeat(i, a, here, row_is_of_day(l, here->event), v, f)
+				 : 0;
+	if (repeats)
+		return repeats < 0 ? -1 : 0;
+	return date_before_work(i, l, v, f) < 0 ? -1 : batch_add_action(b, a, f);
 }
 
 int known_add_row(struct list_plan *i, struct action *a, struct fault *f)
@@ -458,6 +470,9 @@ void known_explain_rows(const struct list_plan *i)
 		observer_explain(_("devices already received on another day, so no new arrival is "
 			      "recorded: %s (if they did arrive again, use --again)\n"),
 			    number_text(i->count.here, i->request->french, n));
+	if (i->count.completed)
+		observer_explain(_("devices already received, whose arrival the list completes: %s\n"),
+			    number_text(i->count.completed, i->request->french, n));
 	if (i->count.retyped)
 		observer_explain(i->request->is_dry_run
 			    ? _("devices whose type will be corrected: %s\n")
@@ -967,6 +982,8 @@ void old_rows_read(struct list_plan *i)
 			 ? 0
 			 : waiting_open(r = &seen, i->request->home, &ignored);
 	i->known.of_others = i->batch->result.known_before;
+	if (rc == 0)
+		waiting_hold_back(r, i->batch);
 	i->known.old = rc == 0 ? calloc(r->count + 1, sizeof *i->known.old) : NULL;
 	for (unsigned k = 0; i->known.old && k < r->count; k++) {
 		const struct waiting_item *item = &r->item[k];

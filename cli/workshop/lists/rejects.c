@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/core/actions/actions.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/text.h"
 #include "cli/workshop/lists/internal.h"
@@ -40,6 +41,11 @@ void reject_show(const struct list_plan *i, unsigned number, unsigned line, cons
 void reject_row(struct list_plan *i, const struct fields *l, const struct fault *why)
 {
 	const char *maker = fields_value(l, "maker"), *serial = fields_value(l, "serial");
+	const bool is_signed = !i->request->is_dry_run
+			       && action_sign_failure(i->request->home, l, &(struct fault){ 0 })
+					  > 0;
+	if (i->batch->queue && i->batch->options.keeps_order)
+		waiting_hold_row(l, i->batch);
 	if (!i->count.bad++) {
 		i->reject.first = *why;
 		reject_place(i, i->list.line, &i->reject.first);
@@ -48,6 +54,8 @@ void reject_row(struct list_plan *i, const struct fields *l, const struct fault 
 		return;
 	struct bad_row *row = &i->reject.wait[i->count.bad - 1];
 	*row = (struct bad_row){ .line = i->list.line, .why = *why, .row = fields_row(l) };
+	if (is_signed)
+		fault_add_cause(&row->why, CAUSE_FAILED_WIPE);
 	/* "HP 5CG8123ABC", or the first value that is there */
 	if (fields_value(l, "imei"))
 		serial = fields_value(l, "imei");

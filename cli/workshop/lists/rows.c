@@ -251,12 +251,14 @@ int rows_record(struct list_plan *i, struct fault *f)
 	b->listener.acknowledged = donors_see_event;
 	b->listener.ctx = i;
 	b->result.stopped_at = 0;
+	b->options.keeps_order = true;
 	if (i->option.again)
 		b->options.confirmed |= WARNING_BIT(WARNING_ALREADY_HERE);
 	i->known.next = b->result.next;
 	old_rows_read(i);
 	const int rc = known_announce(i, f) < 0 ? -1 : read_rows(i, f);
 	b->listener = outer;
+	b->options.keeps_order = false;
 	if (donors_store_seen(i, rc < 0 ? &(struct fault){ 0 } : f) < 0 || rc < 0)
 		return -1;
 	return take_refused(i, f) < 0 ? -1 : record_details(i, f);

@@ -87,6 +87,7 @@ REQUESTS = {name: request(name) for name in TYPES} | {
     'sign_publication': sign_publication(b'indicators.csv'),
     'sign_publication report': sign_publication(b'report.pdf'),
     'words': request('words', [1, b'HP']),
+    'own_events': request('own_events', [1, b'5CG8123ABC']),
     '(no body)': pack([[92, HASH]]),
     '(malformed)': b'\xff',
 }
