@@ -92,7 +92,7 @@ static unsigned find_late(const struct view *v, struct late *late, bool sorted)
 
 int late_say(struct rows *r, const struct view *v)
 {
-	r->keys = "device,time,from,to,refused,reference";
+	r->keys = "device,time,from,to,refused,reference,missing";
 	struct late *late = calloc((size_t)v->lives.count + 1, sizeof *late);
 	const unsigned count = find_late(v, late, r->as != ROWS_JSON);
 	char name[NAME_TEXT], reference[REFERENCE_MAX];
@@ -108,10 +108,10 @@ int late_say(struct rows *r, const struct view *v)
 		row_text(r, "to", _("TO"), r->list ? recipient_of(line)
 			 : member_title(v, recipient_of(line)));
 		row_json(r, "refused", json_boolean(late[i].refused));
-		row_json(r, "missing", json_boolean(life_is_reported_missing(late[i].life)));
 		row_name(r, NULL, _("STATE"), name_state(&late[i]));
 		row_name(r, "reference", _("ENTRY"),
 			 bundle_reference(view_entry(v, line), reference));
+		row_json(r, "missing", json_boolean(life_is_reported_missing(late[i].life)));
 	}
 	free(late);
 	return (int)count;

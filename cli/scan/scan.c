@@ -313,7 +313,7 @@ static int send_events(struct scan *b, struct activity_commit *act, unsigned *se
 {
 	const struct talk *s = &b->talk;
 	int rc = reconnect(b, f);
-	const uint64_t before = b->batch.result.acknowledged;
+	const uint64_t before = b->batch.result.acknowledged - b->batch.result.implied;
 	b->batch.options.reports_warnings = true;
 	b->batch.listener = (struct batch_listener){ .refused = s->is_piped ? set_aside : NULL,
 						     .ctx = b };
@@ -326,7 +326,7 @@ static int send_events(struct scan *b, struct activity_commit *act, unsigned *se
 	batch_forget(&b->batch);
 	if (act)
 		activity_commit_end(act);
-	*sent = (unsigned)(b->batch.result.acknowledged - before);
+	*sent = (unsigned)(b->batch.result.acknowledged - b->batch.result.implied - before);
 	return rc;
 }
 

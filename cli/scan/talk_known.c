@@ -156,8 +156,15 @@ static const struct kind *say_warnings(struct talk *s, struct buffer *out)
 {
 	/* The mode is asked later, so the one with the most warnings is assumed. */
 	const Trac__MadeAvailable loan = { .mode = TRAC__MODE__LOAN };
-	struct warnings w = warnings_find(&s->form.known.status, s->form.member, s->form.kind,
-					  &loan);
+	const struct form *form = &s->form;
+	const bool is_assumed = stay_is_assumed(form_life(form), form->member, form->kind);
+	const bool is_sent = life_awaited_shipment(form_life(form), form->member);
+	const struct device_status status = is_assumed ? status_as_arrived(form->known.status,
+									   form->member)
+						       : form->known.status;
+	struct warnings w = { 0 };
+	if (!is_sent || form->kind->tag != TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		w = warnings_find(&status, form->member, form->kind, &loan);
 	/* The dialogue has already called an unknown device new. */
 	if (form_life(&s->form) && !s->form.known.is_new)
 		warnings_foresee(&w, form_life(&s->form), s->form.member, s->form.kind);

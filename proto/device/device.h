@@ -81,6 +81,8 @@ const struct life_input *life_arrival(const struct life *l, const char *member);
 bool line_is_arrival(const struct life_line *line);
 /* Returns the arrival of the last shipment to the member if its day is an estimate, or NULL. */
 const struct life_input *life_estimated_arrival(const struct life *l, const char *member);
+/* Returns the last shipment to the member, or NULL if the device has arrived and left again. */
+const struct life_line *life_unanswered_shipment(const struct life *l, const char *member);
 /* Returns the first work on the device by a member that has recorded no arrival, or NULL. */
 const struct life_input *life_work_before_arrival(const struct life *l);
 /* If the member has worked today on a device whose arrival it has yet to record, returns the time

@@ -149,6 +149,27 @@ const struct life_input *life_estimated_arrival(const struct life *l, const char
 	return nullptr;
 }
 
+const struct life_line *life_unanswered_shipment(const struct life *l, const char *member)
+{
+	const bool is_here = life_is_here(l) && !strcmp(l->holder, member);
+	bool is_answered = false;
+	for (const struct life_line *line = l->line + l->line_count; line-- > l->line;) {
+		const Trac__Event *e = line->input->event;
+		const enum movement movement = kind_movement(kind_by_tag(e->body_case));
+		if (!line_counts(line))
+			continue;
+		if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT
+		    && shipment_names(line->input, member))
+			return is_answered && !is_here ? nullptr : line;
+		if (strcmp(line->input->author, member) != 0)
+			continue;
+		if (movement == MOVEMENT_DEPARTURE || movement == MOVEMENT_ARRIVAL)
+			is_answered = movement == MOVEMENT_ARRIVAL && !e->estimated
+				      && !event_reports_missing(e);
+	}
+	return nullptr;
+}
+
 static const struct step *step_of(const struct life_line *line)
 {
 	return state_step(kind_by_tag(line->input->event->body_case));

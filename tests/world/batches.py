@@ -107,6 +107,8 @@ def observe(shop):
                 disk = event['body'].get('medium', {})
                 disk.update({name: disk[name][:size] for name, size in (('wwn', 6), ('entry', 0))
                              if name in disk})
+                for name in 'target', 'replacement':
+                    event['body'].pop(name, None)
                 seen.append((serial, position, event['kind'], event['body'], event['notes']))
     with contextlib.closing(sqlite3.connect(Path(shop.shop.home, 'bench', 'private.db'))) as db:
         seen += db.execute('SELECT id, device, shelf, due, reserved_for FROM placements')
@@ -132,6 +134,12 @@ def list_warnings(answer, first=0):
     return [(first + one['index'], one['device'], one['code']) for one in answer['warnings']]
 
 
+def dismiss_waiting(shop):
+    """A refused record would hold back later ones, and might be recorded after them."""
+    for item in shop.trac('review')['items']:
+        shop.trac('review', '--dismiss', str(item['number']), '--reason', 'other')
+
+
 def play_singly(programs, records, record):
     """Returns the records that are accepted, their warnings, and the result."""
     accepted, warnings, count = [], [], 0
@@ -142,6 +150,8 @@ def play_singly(programs, records, record):
                 accepted.append(one)
                 warnings += list_warnings(answer, count)
                 count += answer['recorded']
+            else:
+                dismiss_waiting(shop)
         return accepted, warnings, observe(shop)
 
 

@@ -212,7 +212,8 @@ class Api(Program):
 
     def check_before(self, events, is_warned):
         self.post('?dry_run=true&strict=true', events, 422 if is_warned else 200)
-        if is_warned:
+        # A failed wipe would be signed although its request is refused.
+        if is_warned and all(one.get('result') != 'failure' for one in events):
             self.post('?strict=true', events, 422)
 
     def refuse(self, event):

@@ -32,6 +32,8 @@ def play(entrance, story):
             expected = {serial: set(codes) for serial, codes in step.warnings.items()}
             for serial in step.unarrived if entrance.checks_numbers else ():
                 expected[serial].add('not_arrived')
+            for serial in () if entrance.checks_numbers else step.confirmed:
+                expected[serial].discard('never_received')
             assert shown == expected, f'{step}: the warnings are {shown}'
 
 

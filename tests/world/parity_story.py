@@ -17,6 +17,7 @@ class Laptop:
     is_locked: bool = False
     was_received: bool = False
     is_known_clean: bool = False
+    is_confirmed: bool = False  # Somebody has confirmed that it is here, without an arrival.
     is_resold: bool = False  # It may hold the data of its first buyer
 
     @property
@@ -43,6 +44,7 @@ class Action:
     is_retried: bool = False
     warnings: dict = field(default_factory=dict)  # the expected codes, by serial number
     unarrived: set = field(default_factory=set)  # the serial numbers of work without an arrival
+    confirmed: set = field(default_factory=set)  # those whose presence needs no confirmation
 
     def contradictions(self, laptop):
         """Returns the codes without which the action is refused for that device."""
@@ -50,7 +52,7 @@ class Action:
         is_bad_news = self.answers.get('result') == 'failure'
         if laptop.serial in self.unarrived and not is_bad_news:
             codes.add('not_arrived')
-        return codes
+        return codes - {'never_received', 'not_arrived'} if laptop.serial in self.confirmed else codes
 
 
 @dataclass
@@ -103,8 +105,10 @@ class Story:
         self.steps.append(Action(kind, laptops, day, answers, self.errs('retry', .15),
                                  {one.serial: one.warnings(kind) for one in laptops},
                                  {one.serial for one in laptops if not one.was_received
-                                  and kind not in ('received', 'sold', 'recycled')}))
+                                  and kind not in ('received', 'sold', 'recycled')},
+                                 {one.serial for one in laptops if one.is_confirmed}))
         for laptop in laptops:
+            laptop.is_confirmed |= not laptop.was_received and answers.get('result') != 'failure'
             laptop.was_received |= kind == 'received'
             laptop.is_locked |= kind == 'locked'
             laptop.state = {'sold': 'distributed', 'recycled': 'weee'}.get(kind, 'here')

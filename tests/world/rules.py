@@ -13,50 +13,17 @@ import itertools
 import json
 import re
 import signal
-import subprocess
 import sys
-import time
 from pathlib import Path
 from typing import NamedTuple
 
 sys.path.append(str(Path(__file__).parent.parent / 'lib'))
 
-from driver import TIMEOUT_S, Workshop  # noqa: E402
+from node import Node  # noqa: E402
 from rules_entrances import ENTRANCES  # noqa: E402
 from rules_table import CONTRADICTION, ERROR, RISK, ROWS  # noqa: E402
 
 NOTE = 'with two chargers'
-
-
-class Node(Workshop):
-    files = itertools.count()
-
-    def run(self, *words, text=''):
-        done = subprocess.run(self.argv('--json', *words), env=self.environment, input=text,
-                              text=True, capture_output=True, timeout=TIMEOUT_S)
-        results = json.JSONDecoder().raw_decode(done.stdout or '{}')[0]
-        return done.returncode, results | {'stderr': done.stderr}
-
-    def must(self, *words, text=''):
-        status, result = self.run(*words, text=text)
-        assert status == 0, f'{words}: {result}'
-        return result
-
-    def size(self):
-        return self.must('status')['own_size']
-
-    def make_path(self, suffix):
-        return Path(self.work, f'file{next(self.files)}{suffix}')
-
-    def await_log(self, author, serial):
-        """Waits until a lookup here has the last event that the author has of that device."""
-        def count(node):
-            devices = node.run('show', serial)[1].get('devices', [])
-            return sum(len(device['events']) for device in devices)
-        deadline = time.monotonic() + TIMEOUT_S
-        while count(self) < count(author):
-            assert time.monotonic() < deadline, f'the events of {serial} do not arrive'
-            time.sleep(0.05)
 
 
 class Step(NamedTuple):
@@ -113,6 +80,8 @@ def record_histories(cases, nodes):
         if name == 'beta' and own:
             nodes['alpha'].await_log(nodes['beta'], own[-1].devices[0])
     for step in steps:
+        if step.author == 'review':
+            assert nodes['alpha'].run('record', '-', text=json.dumps(step.as_object([])))[0] == 65
         if step.word == 'edit':
             nodes[step.author].must('edit', *step.devices, 'serial=' + step.fields['serial'])
 
@@ -144,7 +113,7 @@ def play(entrance, case):
 def check_codes():
     reference = Path('doc/reference.md').read_text()
     listed = re.findall(r'^\| `(\w+)` \| (?:notice|risk|contradiction|error) \|', reference, re.M)
-    assert sorted(listed) == sorted(row.code for row in ROWS), listed
+    assert set(listed) == {row.code for row in ROWS}, listed
 
 
 def main():

@@ -43,6 +43,7 @@ class Entrance:
     has_dry_run = True
     takes_note = True
     confirms_risks = False  # A person confirms a risk here, and is not told of a notice.
+    keeps_order = False  # Its rows wait behind those in review.
     omits = {}  # the codes that it cannot meet, each with the reason
 
     def __init__(self, node):
@@ -52,7 +53,8 @@ class Entrance:
         pass
 
     def accepts(self, row):
-        return row.code not in self.omits and not row.step.startswith('report')
+        return (row.code not in self.omits and not row.step.startswith('report')
+                and (self.keeps_order or row.code != 'behind_review'))
 
     def run(self, *words, text=''):
         status, result = self.node.run(*words, text=text)
@@ -88,6 +90,9 @@ class Lot(Command):
 
 
 class Stream(Entrance):
+    keeps_order = True
+    omits = {'repeated': 'Such a line counts as recorded before.'}
+
     def enter(self, step, confirmed, is_dry_run):
         return self.run('record', '-', *['--dry-run'] * is_dry_run,
                         text=json.dumps(step.as_object(confirmed)))
@@ -133,6 +138,7 @@ class Api(Entrance):
 
 class Sheet(Entrance):
     """A spreadsheet of actions, with its notes in a column of remarks."""
+    keeps_order = True
     omits = dict.fromkeys(['unknown_event', 'already_undone', 'unrelated_replacement'],
                           'A row names a device.') \
         | {'reserved': 'An empty cell does not state that no request is served.',
@@ -153,7 +159,7 @@ class Sheet(Entrance):
 
 class Lines(Sheet):
     """A file of events in JSON, which are recorded as they are written."""
-    takes_note = False
+    keeps_order = takes_note = False
     omits = {'reserved': 'An event cannot state that no request is served.'}
 
     def write(self, step):
@@ -193,8 +199,11 @@ class Attended(Entrance):
                            'over_value_limit'], 'This kind has no form.') \
         | dict.fromkeys(['ambiguous_disk', 'old_disk_unknown', 'storage_repaired'],
                         'The form asks which disk is meant.') \
-        | dict.fromkeys(['unknown_request', 'other_maker'], 'The form offers no such answer.') \
-        | {'not_checked': 'Without a history, the device is not found.'}
+        | dict.fromkeys(['unknown_request', 'other_maker'], 'The form offers no such answer.')
+
+    def accepts(self, row):
+        """Before the admission, no device is found."""
+        return super().accepts(row) and row.node != 'new'
 
 
 class Form(Attended):

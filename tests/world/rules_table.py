@@ -1,8 +1,9 @@
-"""One row for each code of a warning: a short history, a step, and the verdict on that step.
+"""Rows for each code of a warning: a short history, a step, and the verdict on that step.
 
 Each step is on the day after the one before it, unless it has day=N. In its words, @ is the device,
 # another device, $ a disk, % a request, and & a suffix that makes a name or an id unique. A step of
-another workshop begins with its name and a colon.
+another workshop begins with its name and a colon. One that begins with "review:" is refused, and
+waits in review.
 """
 from typing import NamedTuple
 
@@ -33,6 +34,7 @@ OTHER_READY = [step.replace('@', '#') for step in READY]
 GIVEN = [*READY, f'given @ {HOUSEHOLD}']
 LENT = [*READY, f'lent @ {HOUSEHOLD}']
 AT_BETA = [f'beta: {step}' for step in READY]
+SHIPPED = [*AT_BETA, 'beta: sent @ recipient=alpha nature=ownership']
 TWO_DISKS = [*HERE, 'disk_changed @ destination=to_stock part=used']
 GRADED = [*HERE, 'graded @ grade=a id=grade&']
 
@@ -53,8 +55,7 @@ ROWS = [
         f'sold @ price_cents=250,00 {HOUSEHOLD}'),
     Row('wrong_reason', CONTRADICTION, GIVEN, 'returned @ reason=found'),
     Row('still_away', CONTRADICTION, LENT, f'received @ {ARRIVAL}'),
-    Row('open_shipment', CONTRADICTION,
-        [*AT_BETA, 'beta: sent @ recipient=alpha nature=ownership'], f'received @ {ARRIVAL}'),
+    Row('open_shipment', CONTRADICTION, SHIPPED, f'received @ {ARRIVAL}'),
     Row('repeated', CONTRADICTION, [*HERE, 'graded @ grade=a day=3'], 'graded @ grade=a'),
     Row('reserved', CONTRADICTION, [*READY, 'reserved @ need=%'],
         f'given @ {HOUSEHOLD} need= person=Zoe_Autre&'),
@@ -72,13 +73,12 @@ ROWS = [
         'donation_announced @ maker=HP donor_type=state donor=21310555400017 count=1'
         ' device_type=laptop unit_value_cents=40000'),
     Row('unknown_event', ERROR, [],
-        'corrected reason=did_not_occur target=0198f6a2c4007a10b1c2d3e4f5061728'),
+        'corrected reason=did_not_occur target=0198f6a2c4007a10b1c2d3e4f5061728 id=undo&'),
     Row('already_undone', ERROR, [*GRADED, 'corrected reason=did_not_occur target=grade&'],
         'corrected reason=did_not_occur target=grade&'),
     Row('unrelated_replacement', ERROR, [*GRADED, f'received # {ARRIVAL} id=other&'],
         'corrected reason=incorrect_data target=grade& replacement=other&'),
-    Row('replaced_number', ERROR,
-        [*AT_BETA, 'beta: sent @ recipient=alpha nature=ownership', 'arrived @', 'edit @ serial=#'],
+    Row('replaced_number', ERROR, [*SHIPPED, 'arrived @', 'edit @ serial=#'],
         f'received @ {ARRIVAL}'),
     Row('not_counted', CONTRADICTION, AT_BETA, 'graded @ grade=a'),
     Row('disputed', CONTRADICTION, AT_BETA, f'received @ {ARRIVAL}'),
@@ -100,4 +100,18 @@ ROWS = [
         f'received @ {ARRIVAL} donor=35600000000048 asset_tag=INV-$ scope=35600000000048'),
     Row('not_arrived', CONTRADICTION, [], 'graded @ grade=a'),
     Row('similar_number', CONTRADICTION, [f'received @O {ARRIVAL}'], 'report @0'),
+    Row('similar_number', CONTRADICTION, [f'received @QK {ARRIVAL}'], 'report @QR'),
+    Row('similar_number', CONTRADICTION, [f'received @NM {ARRIVAL}'], 'report @MN'),
+    Row('similar_number', CONTRADICTION, [f'received @ {ARRIVAL}'], 'report @4'),
+    Row('behind_review', CONTRADICTION, [*READY, 'review: returned @ reason=after_sales'],
+        f'given @ {HOUSEHOLD}'),
+    Row('arrival_implied', NOTICE, SHIPPED, 'graded @ grade=a'),
+    Row('already_gone', CONTRADICTION, [*READY, f'lent @ {HOUSEHOLD} person=Anne_Roux&'],
+        f'given @ {HOUSEHOLD} person=Paul_Blanc'),
+    Row('already_here', CONTRADICTION, [f'received @ {ARRIVAL} day=9'], f'received @ {ARRIVAL}'),
+    Row('still_away', CONTRADICTION, [*READY, 'sent @ recipient=beta nature=ownership'],
+        f'received @ {ARRIVAL}'),
+    Row('disputed', CONTRADICTION, [f'beta: received @ {ARRIVAL} day=9'], f'received @ {ARRIVAL}'),
+    Row('not_arrived', CONTRADICTION, [], 'returned @ reason=loan_ended'),
+    Row('already_gone', CONTRADICTION, GIVEN, RECYCLED, node='new'),
 ]

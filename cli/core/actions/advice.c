@@ -405,8 +405,6 @@ static struct warnings foresee(const struct form *s, const struct action_type *k
 	if (!s->known.is_loose && k->id != ACTION_NOT_COMING && k->id != ACTION_EDITED
 	    && !is_for_spare_disk(s, k) && (form_life(s) || s->known.is_new))
 		warnings_foresee(&w, form_life(s), s->member, action_kind(k));
-	if (is_here(s))
-		w.text[WARNING_NOT_ARRIVED] = NULL;
 	return w;
 }
 
@@ -428,19 +426,16 @@ static struct action_advice check(const struct form *device, const struct action
 	return advice;
 }
 
-/* The rules take a device to be here if it was sent here, or if somebody has confirmed that. */
 struct action_advice action_check(const struct form *device, enum action_id id)
 {
 	const struct action_type *k = action_get(id);
-	const struct life *l = form_life(device);
-	const bool is_sent = is_sent_here(device);
-	if (!l || kind_movement(action_kind(k)) == MOVEMENT_ARRIVAL || id == ACTION_EDITED
-	    || !(is_sent || stay_is_confirmed(l, NULL, device->member)))
+	if (id == ACTION_EDITED
+	    || !stay_is_assumed(form_life(device), device->member, action_kind(k)))
 		return check(device, k);
 	struct form here = *device;
 	here.known.status = status_as_arrived(device->known.status, device->member);
 	struct action_advice advice = check(&here, k);
-	if (is_sent && advice.severity == ADVICE_NONE) {
+	if (is_sent_here(device) && advice.severity == ADVICE_NONE) {
 		advice.severity = ADVICE_NOTICE;
 		snprintf(advice.reason, sizeof advice.reason, "%s", _(warning_arrival_implied));
 	}

@@ -166,10 +166,13 @@ static Trac__Event *build(struct building *e, struct fault *f)
 static int settle_beneficiary(struct batch *b, const struct beneficiary *created, int rc,
 			      struct fault *f)
 {
+	const struct acknowledgement *one;
+	uint64_t next = b->result.acknowledged;
+	bool is_recorded = false;
 	if (rc == 0)
 		rc = batch_send(b, f);
-	const struct acknowledgement *last = batch_acknowledgement(b, b->result.acknowledged - 1);
-	const bool is_recorded = last && !memcmp(last->id, created->event, EVENT_ID_SIZE);
+	while ((one = batch_acknowledgement(b, next++)))
+		is_recorded |= !memcmp(one->id, created->event, EVENT_ID_SIZE);
 	if (is_recorded || b->result.unsure)
 		json_array_append_new(b->result.beneficiaries, json_string(created->token));
 	else

@@ -11,17 +11,22 @@
 /* Each attempt leaves out more of the row. */
 enum attempt { WHOLE_ROW, WITH_DATE, WITH_DISK, WITH_MAKER, DEVICE_ALONE, ATTEMPTS };
 
+/* A row that also states another result states no failure. */
 static const char *find_failure(const struct fields *row)
 {
 	const char *word = fields_value(row, statement_action_key(row));
 	const struct kind *k = word ? statement_find_kind(word, &(const struct action_type *){ 0 },
 							  &(struct fault){})
 				    : nullptr;
+	const char *failure = nullptr;
 	for (unsigned i = 0; k && form_is_wipe(k) && i < row->count; i++) {
-		if (statement_is_result(row->at[i].name) && statement_is_failure(row->at[i].value))
-			return row->at[i].value;
+		if (!statement_is_result(row->at[i].name))
+			continue;
+		if (!statement_is_failure(row->at[i].value))
+			return nullptr;
+		failure = row->at[i].value;
 	}
-	return nullptr;
+	return failure;
 }
 
 static bool is_kept(const char *name, enum attempt attempt)

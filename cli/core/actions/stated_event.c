@@ -276,14 +276,13 @@ static bool is_cut_off(const struct selection *a)
 	return is;
 }
 
-/* An arrival that is typed late replaces the one that work on the device has implied. */
-static void cite_estimated_shipment(struct form *form)
+/* Work that followed an arrival may have been typed before it, and may have estimated it. */
+static void cite_shipment(struct form *form)
 {
 	const struct life *l = form_life(form);
-	const struct life_input *estimate = l ? life_estimated_arrival(l, form->member) : NULL;
-	if (estimate && estimate->event->transfer_received->shipment.len == EVENT_ID_SIZE)
-		hex_write(form->known.place.shipment,
-			  estimate->event->transfer_received->shipment.data, EVENT_ID_SIZE);
+	const struct life_line *sent = l ? life_unanswered_shipment(l, form->member) : NULL;
+	if (sent && sent->input->event->id.len == EVENT_ID_SIZE)
+		hex_write(form->known.place.shipment, sent->input->event->id.data, EVENT_ID_SIZE);
 }
 
 static int choose_kind(struct selection *a, struct form *form, const struct planning *q,
@@ -292,7 +291,7 @@ static int choose_kind(struct selection *a, struct form *form, const struct plan
 	const struct kind *kind = action_kind(q->type);
 	buffer_reset(&a->notes);
 	if (kind->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
-		cite_estimated_shipment(form);
+		cite_shipment(form);
 	if (!action_choose(a, form, q->type))
 		return fault_set(f, FAULT_INPUT,
 				 form->known.is_loose

@@ -63,18 +63,10 @@ static int describe_disk(const struct view *v, const struct dispute *d, struct f
 	return form_add_date(out, at->event->time_ms - at->early_ms - 1, event_zone(at->event), f);
 }
 
-/* Returns true if the device was declared lost on its way to the workshop that now has it. */
-static bool is_lost_on_way(const struct dispute *d, const struct life_line *wrong)
-{
-	const struct life_line *sent = life_awaited_shipment(dispute_kept_life(d),
-							     d->line->input->author);
-	return wrong && sent && sent < wrong;
-}
-
 static int record(struct batch *b, const struct view *v, const struct dispute *d, struct fault *f)
 {
 	const struct life_line *wrong = d->line->loose_disk ? NULL : dispute_contradicted(d);
-	if (is_lost_on_way(d, wrong))
+	if (wrong && dispute_is_lost_on_way(d))
 		return correction_add(b,
 				      (struct correction){ .target = wrong->input->event->id.data },
 				      f)

@@ -44,7 +44,8 @@ static int add_once(struct batch *b, const Trac__Event *e, struct fault *f)
 	if (batch_find(b, e->id.data) < b->count)
 		return 0;
 	Trac__Event *copy = event_copy_checked(e, f);
-	return copy ? batch_add_event(b, copy, (struct event_context){}, f) : -1;
+	return copy ? batch_add_event(b, copy, (struct event_context){ .is_implied = true }, f)
+		    : -1;
 }
 
 static int add_arrival(struct batch *b, const struct queued_event *work, uint8_t id[EVENT_ID_SIZE],

@@ -13,6 +13,7 @@
 struct finding {
 	struct warnings warnings;
 	uint64_t excused;      /* the warnings that need no confirmation, or no second one */
+	bool precedes_dispute; /* It is another workshop's later arrival that becomes disputed. */
 	bool is_retry;         /* An earlier event has its id. */
 	bool misses_indicator; /* The hand-over would count in I03 if the device were declared. */
 	const char *reason;    /* the reason of the return that is missing, or NULL */
@@ -277,6 +278,10 @@ void repetition_adopt_twin(struct batch *b, unsigned position);
 const struct life_line *stay_next_arrival(const struct life *l, const struct life_line *line);
 /* Returns true if the line is an arrival, and another follows although the device has not left. */
 bool stay_arrives_twice(const struct life *l, const struct life_line *line);
+/* Returns true if the member has confirmed that the device is here, although its history says
+ * otherwise. That holds for the stay around the line `own`, or for the present one if it is
+ * NULL. */
+bool stay_is_confirmed(const struct life *l, const struct life_line *own, const char *member);
 /* Returns true if the member has declared the device refurbished since it was last examined. */
 bool stay_has_declaration(const struct life *l, const char *member);
 /* Returns true if the line is about a disk that has left the device. */

@@ -236,7 +236,8 @@ static bool check_estimate(const struct trial *t, const struct life *l)
 	return true;
 }
 
-/* Returns true if another workshop's arrival becomes disputed, because this one precedes it. */
+/* Returns true if another workshop's arrival becomes disputed, because this one precedes it. An
+ * arrival from a workshop only lacks its shipment. */
 static bool disputes_later_arrival(const struct trial *t)
 {
 	const struct life_line *line;
@@ -244,7 +245,7 @@ static bool disputes_later_arrival(const struct trial *t)
 		if (line->notes & NOTE_DISPUTED && line->keeper
 		    && !strcmp(line->keeper, t->batch->member)
 		    && order_compare(line->input, t->input) > 0)
-			return true;
+			return !event_is_from_workshop(line->input->event);
 	}
 	return false;
 }
@@ -259,6 +260,7 @@ static void judge_arrival(struct trial *t, const struct life *l, const struct li
 		cite_arrival(t, t->next_arrival);
 	} else if (t->is_donation && disputes_later_arrival(t)) {
 		t->notes |= NOTE_DISPUTED;
+		t->found->precedes_dispute = true;
 	}
 }
 
@@ -482,7 +484,9 @@ static void judge_status(struct trial *t, const struct life *before)
 	if (before && stay_has_declaration(before, member))
 		t->found->excused |= WARNING_BIT(WARNING_NOT_WORKING);
 	/* Only an arrival from a donor begins a new cycle. */
-	if (event_reports_missing(e)
+	if (event_reports_missing(e) || t->found->replaces_estimate
+	    || (e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED
+		&& e->transfer_received->refused)
 	    || (event_is_from_workshop(e) && e->body_case == TRAC__EVENT__BODY_RECEIVED
 		&& !*t->found->arrival_day))
 		w->text[WARNING_ALREADY_HERE] = NULL;
@@ -496,6 +500,9 @@ static void judge_status(struct trial *t, const struct life *before)
 	const bool is_wipe_open = t->is_disk_open && e->body_case == TRAC__EVENT__BODY_DATA_ERASED
 				  && erasure_succeeded(e->data_erased);
 	warnings_add_disputes(w, t->notes | (is_wipe_open ? NOTE_AMBIGUOUS : 0));
+	if (w->text[WARNING_DISPUTED] && e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED)
+		w->text[WARNING_DISPUTED] =
+			N_("its sender no longer expects this arrival, and must confirm it");
 	warnings_add_obligations(w, t->broken);
 	check_disks(t, before);
 	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_SENT && e->transfer_sent->recipient)

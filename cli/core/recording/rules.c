@@ -38,7 +38,7 @@ static const struct {
 	[WARNING_NOT_ERASED] = { "not_erased", RISK, NULL },
 	[WARNING_BELOW_LEVEL] = { "below_level", RISK, NULL },
 	[WARNING_LOCKED] = { "locked", RISK, NULL },
-	[WARNING_NOT_WORKING] = { "not_working", CONTRADICTION, "record repaired" },
+	[WARNING_NOT_WORKING] = { "not_working", CONTRADICTION, "record tested" },
 	[WARNING_LEAVES_AGAIN] = { "leaves_again", CONTRADICTION, "show" },
 	[WARNING_OVER_PRICE_CAP] = { "over_price_cap", RISK, NULL },
 	[WARNING_WRONG_REASON] = { "wrong_reason", CONTRADICTION, "record returned" },
@@ -141,7 +141,7 @@ static bool has_own_advice(const struct queued_event *one, enum warning w)
 	if (!strcmp(rules[w].advice, "record returned"))
 		return one->found->reason;
 	if (w == WARNING_DISPUTED)
-		return tag == TRAC__EVENT__BODY_RECEIVED;
+		return tag == TRAC__EVENT__BODY_RECEIVED && !one->found->precedes_dispute;
 	return strcmp(rules[w].advice, "show") != 0 && !*one->found->arrival_day
 	       && tag != TRAC__EVENT__BODY_RETURNED;
 }
@@ -167,6 +167,8 @@ static void write_advice(const struct queued_event *one, enum warning w, const c
 		return;
 	if (!strcmp(rules[w].advice, "record returned"))
 		write_format(out, " reason=%s", found->reason);
+	if (w == WARNING_NOT_WORKING)
+		write_format(out, " OUTCOME");
 	if (w == WARNING_DISPUTED)
 		write_format(out, " origin=network");
 	if (is_instead(w) ? event_has_only_day(e) : w != WARNING_RESERVED)

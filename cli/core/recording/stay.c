@@ -64,18 +64,23 @@ bool line_is_of_spare(const struct life *l, const struct life_line *line)
 /* --- confirmations --- */
 
 /* Returns true if the rules have let this event pass only because somebody confirmed that the
- * device is here. `left` is the workshop's departure that precedes it, or NULL. */
+ * device is here. `opening` is the arrival or the workshop's departure that precedes it, or
+ * NULL. */
 static bool confirms_presence(const struct life *l, const struct life_line *line,
-			      const struct life_line *left)
+			      const struct life_line *opening)
 {
 	const Trac__Event *e = line->input->event;
 	if (!line_stands(line) || event_counts_despite_fork(e) || !kind_needs_device(kind_of(line)))
 		return false;
 	if (line->notes & NOTE_NOT_KEEPER)
 		return true;
-	if (!left)
-		return !life_arrival(l, line->input->author) && !event_cited_report(e);
-	return line->input->index > left->input->index && !line_is_of_spare(l, line)
+	if (!opening) {
+		const struct life_line *arrival = stay_next_arrival(l, line);
+		return !event_cited_report(e)
+		       && !(arrival && arrival->input->index < line->input->index);
+	}
+	return is_departure(opening) && line->input->index > opening->input->index
+	       && !line_is_of_spare(l, line)
 	       && (e->body_case == TRAC__EVENT__BODY_DATA_ERASED
 		   || e->body_case == TRAC__EVENT__BODY_REFURBISHED_DECLARED);
 }
@@ -86,19 +91,24 @@ bool stay_is_confirmed(const struct life *l, const struct life_line *own, const 
 	while (first > l->line && !line_is_arrival(first - 1)
 	       && !(is_departure(first - 1) && is_by(first - 1, member)))
 		first--;
-	const struct life_line *left = first > l->line && is_departure(first - 1) ? first - 1
-										  : nullptr;
+	const struct life_line *opening = first > l->line ? first - 1 : nullptr;
 	for (const struct life_line *line = first; line < end; line++) {
 		if (line == own || (!is_by(line, member) && !line_is_arrival(line)))
 			continue;
 		if (line_is_arrival(line))
 			return false;
-		if (confirms_presence(l, line, left))
+		if (confirms_presence(l, line, opening))
 			return true;
 		if (is_departure(line))
 			return false;
 	}
 	return false;
+}
+
+bool stay_is_assumed(const struct life *l, const char *member, const struct kind *k)
+{
+	return l && kind_movement(k) != MOVEMENT_ARRIVAL
+	       && (life_awaited_shipment(l, member) || stay_is_confirmed(l, nullptr, member));
 }
 
 bool stay_has_declaration(const struct life *l, const char *member)

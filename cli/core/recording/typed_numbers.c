@@ -7,6 +7,7 @@
 #include "cli/core/recording/internal.h"
 #include "cli/core/wording/sentences.h"
 #include "proto/base/near.h"
+#include "proto/event/keys.h"
 #include "proto/event/wipe.h"
 
 /* A suggestion takes several requests, so a batch looks for only a few. */
@@ -137,6 +138,16 @@ void numbers_check_owners(const struct queued_event *one, const struct history *
 
 /* --- numbers that never arrived --- */
 
+/* A number that a tool has read is not mistyped. */
+static bool awaits_first_report(const struct life *l)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (line_stands(line) && event_cited_report(line->input->event))
+			return false;
+	}
+	return life_step(l) == STEP_WIPE;
+}
+
 /* Only a device in stock can be the one that a tool has read. The machines of a series differ in
  * one character, so it must also look alike, or await its wipe. */
 static bool suggest(struct batch *b, unsigned position, char *number, bool needs_wipe)
@@ -149,8 +160,7 @@ static bool suggest(struct batch *b, unsigned position, char *number, bool needs
 		event_set_fold(&b->queue->events, number, b->queue->first_unsent + position, &h);
 	for (const struct life *l = h.lives.life; l && l < h.lives.life + h.lives.count; l++) {
 		if (life_is_meant(l, number) && life_arrival(l, b->member)
-		    && (!is_report || life_is_here(l))
-		    && (!needs_wipe || life_step(l) == STEP_WIPE))
+		    && (!is_report || life_is_here(l)) && (!needs_wipe || awaits_first_report(l)))
 			snprintf(found->similar, sizeof found->similar, "%s", number);
 	}
 	history_clear(&h);

@@ -64,7 +64,9 @@ struct warnings warnings_find(const struct device_status *device, const char *me
 	struct warnings w = { 0 };
 	const bool is_here = device->has_arrived && !state_has_left(device->state)
 			     && !strcmp(device->holder, member);
-	if (k->tag == TRAC__EVENT__BODY_RECEIVED && is_here && !device->is_collected)
+	if (is_here
+	    && (k->tag == TRAC__EVENT__BODY_TRANSFER_RECEIVED
+		|| (k->tag == TRAC__EVENT__BODY_RECEIVED && !device->is_collected)))
 		w.text[WARNING_ALREADY_HERE] = N_("already here");
 	/* The user of a device in repair may still give it up. */
 	if (k->tag == TRAC__EVENT__BODY_RETURNED && is_here && !device->in_repair)
@@ -196,7 +198,8 @@ void warnings_foresee(struct warnings *w, const struct life *l, const char *memb
 		      const struct kind *k)
 {
 	const Trac__Event without_values = { .body_case = k->tag };
-	if (!w->text[WARNING_NEVER_RECEIVED] && warnings_lacks_arrival(l, NULL, member, k))
+	if (!w->text[WARNING_NEVER_RECEIVED] && !stay_is_assumed(l, member, k)
+	    && warnings_lacks_arrival(l, NULL, member, k))
 		w->text[WARNING_NOT_ARRIVED] = warning_not_arrived;
 	if (l)
 		warnings_add_still_away(w, l, l->line_count, member, &without_values);

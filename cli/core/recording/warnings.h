@@ -34,10 +34,9 @@ bool status_holds_user_files(const struct device_status *s);
 
 /* Returns the status that the device would have if the member had recorded its arrival. */
 struct device_status status_as_arrived(struct device_status s, const char *member);
-/* Returns true if the member has confirmed that the device is here, although its history says
- * otherwise. That holds for the stay around the line `own`, or for the present one if it is
- * NULL. */
-bool stay_is_confirmed(const struct life *l, const struct life_line *own, const char *member);
+/* Returns true if the rules take the device to be here for such an event, because it was sent here
+ * or because somebody has confirmed that. `l` may be NULL. */
+bool stay_is_assumed(const struct life *l, const char *member, const struct kind *k);
 
 /* Programs receive and confirm the codes of warnings, which must never change. Warnings are shown
  * in this order. rules.c has the verdict on each. The comments appear in doc/reference.md. */

@@ -128,6 +128,14 @@ bool dispute_awaits_shipment(const struct dispute *d, const char *member)
 	return event_is_from_workshop(e) || order_compare(last->input, d->line->input) < 0;
 }
 
+bool dispute_is_lost_on_way(const struct dispute *d)
+{
+	const struct life_line *loss = dispute_contradicted(d);
+	const struct life_line *sent =
+		loss ? life_awaited_shipment(dispute_kept_life(d), d->line->input->author) : NULL;
+	return sent && sent < loss;
+}
+
 void dispute_write(const struct brief *b, const struct dispute *d, struct buffer *out)
 {
 	const struct life_input *at = d->line->input;
@@ -139,6 +147,9 @@ void dispute_write(const struct brief *b, const struct dispute *d, struct buffer
 		write_format(out, "%s",
 			     _("This event does not count, because it concerns the device "
 			       "of another workshop."));
+	else if (kind == DISPUTE_DEVICE && dispute_is_lost_on_way(d))
+		write_format(out, _("But %s has given up its shipment to that workshop."),
+			     member_title(b->view, d->line->keeper));
 	else
 		write_format(
 			out,
@@ -165,6 +176,9 @@ const char *dispute_advice(const struct dispute *d, const char *member)
 	if (dispute_awaits_shipment(d, member) && d->line->loose_disk)
 		return _("If you sent the disk there, confirm the shipment. If not, ask that "
 			 "workshop to check the serial number of the disk.");
+	if (dispute_awaits_shipment(d, member) && dispute_is_lost_on_way(d))
+		return _(
+			"If the device has arrived after all, confirm the shipment, which undoes the loss.");
 	if (dispute_awaits_shipment(d, member) && dispute_contradicted(d))
 		return _("If the device went there instead, confirm the shipment, which replaces "
 			 "that record. If not, ask that workshop to check the serial number.");

@@ -34,6 +34,8 @@ const struct life *dispute_kept_life(const struct dispute *d);
 const struct life_line *dispute_last_work(const struct dispute *d);
 /* Returns the departure by which the keeper says that the device went elsewhere, or NULL. */
 const struct life_line *dispute_contradicted(const struct dispute *d);
+/* Returns true if the device was recorded as lost on its way to the workshop that now has it. */
+bool dispute_is_lost_on_way(const struct dispute *d);
 /* Returns true for the author of the event, and for the keeper. */
 bool dispute_concerns(const struct dispute *d, const char *member);
 /* Returns true if that member ends the dispute by recording that it sent the device or disk. */

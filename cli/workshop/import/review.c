@@ -186,9 +186,13 @@ static int dismiss(struct several *s, struct waiting_item *i, struct fault *f)
 {
 	const char *typed = s->request->reason;
 	const bool asks = !typed && observer_can_ask();
+	const char *reason = asks ? NULL : reason_typed(typed, f);
+	if (!asks && !reason)
+		return -1;
 	if (i->state != ITEM_WAITS)
 		return review_decided(i, f);
-	const char *reason = asks ? review_ask_reason(&s->list, i, f) : reason_typed(typed, f);
+	if (asks)
+		reason = review_ask_reason(&s->list, i, f);
 	if (!reason || waiting_check_unchanged(&s->list, i, f) < 0)
 		return -1;
 	json_array_append_new(s->dismissed,

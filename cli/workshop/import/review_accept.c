@@ -743,7 +743,8 @@ static void accept_tell(const struct acceptance *a)
 	}
 }
 
-/* A row that is still refused shows the present reason, which its acceptance then confirms. */
+/* A row that is still refused shows the present reason. Its acceptance does not confirm that,
+ * because the user may have read the earlier one. */
 static void update_reason(struct waiting *r, const struct waiting_item *item,
 			  const struct fault *why)
 {
@@ -753,7 +754,6 @@ static void update_reason(struct waiting *r, const struct waiting_item *item,
 	like.why = (char *)why->text;
 	like.why_parts = (char *)why->parts;
 	like.what_parts = like.likely = NULL;
-	like.about = why->about;
 	waiting_add(r, &like);
 	waiting_save(r, &(struct fault){ 0 });
 }

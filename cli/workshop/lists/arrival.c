@@ -10,6 +10,7 @@
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
 #include "proto/event/reflect.h"
+#include "proto/wire/unpack.h"
 
 static int read_sensitivity(const struct fields *row)
 {
@@ -62,17 +63,21 @@ static int find_own(struct batch *b, struct action *a, const struct view *v,
 	return 0;
 }
 
+/* The copy takes over the shelf and the notes of the arrival, which must therefore be stored. */
 static int edit(struct list_plan *i, const struct life_input *arrival, const struct fields *changes,
 		struct fault *f)
 {
 	struct copies copies = { i->batch, .line = i->list.line };
+	const bool is_unsent = arrival->index >= INDEX_PENDING;
+	Trac__Event *original = event_copy_checked(arrival->event, f);
 	random_event_id(clock_now_ms(), copies.edit);
-	if (batch_cite(i->batch, arrival, f) < 0
-	    || copies_add(&copies, arrival->event, &(struct amendment){ .changes = changes }, f)
-		       < 0)
-		return -1;
-	i->count.completed++;
-	return 1;
+	const bool is_edited =
+		original
+		&& (is_unsent ? batch_send(i->batch, f) : batch_cite(i->batch, arrival, f)) == 0
+		&& copies_add(&copies, original, &(struct amendment){ .changes = changes }, f) == 0;
+	unpack_free(original);
+	i->count.completed += is_edited;
+	return is_edited ? 1 : -1;
 }
 
 /* Returns 1 if it has edited the arrival, 0 if the row has nothing new, or -1. `is_doubtful` is set
@@ -83,7 +88,7 @@ static int complete(struct list_plan *i, struct action *a, const struct life_inp
 	const Trac__Event *e = arrival->event;
 	const struct life_line *own = nullptr;
 	struct fields changes = {};
-	if (e->body_case != TRAC__EVENT__BODY_RECEIVED || arrival->index >= INDEX_PENDING) {
+	if (e->body_case != TRAC__EVENT__BODY_RECEIVED) {
 		*is_doubtful = read_sensitivity(&a->fields) > (int)event_sensitivity(e)
 			       || (fields_value(&a->fields, "donor") && !event_donor(e));
 		return 0;

@@ -158,10 +158,10 @@ device_is 5CG8TSTN02 '[.events[] | select(valid and .kind == "data_erased") | .t
 	== ["2026-03-09"]'
 
 say "each wipe cites the PDF of its own run"
-wipe_log p/1 '2026/03/02 12:00' Notebook 5CG8TSTP01 W6TSTP01:failed
-wipe_log p/2 '2026/03/03 12:00' Notebook 5CG8TSTP01 W6TSTP01:good
+wipe_log p/1 '2026/03/02 12:00' Notebook 5CG8PDFP01 W6TSTP01:failed
+wipe_log p/2 '2026/03/03 12:00' Notebook 5CG8PDFP01 W6TSTP01:good
 echo '%PDF-1.4 failed' >"$WORK/p/nwipe_report_2026-03-02-12-00-00_Serial_W6TSTP01.pdf"
 echo '%PDF-1.4 erased!' >"$WORK/p/nwipe_report_2026-03-03-12-00-00_Serial_W6TSTP01.pdf"
 import 0 p
-device_is 5CG8TSTP01 '[.events[] | [.attachments[1:][].size_bytes]] == [[16], [17]]'
+device_is 5CG8PDFP01 '[.events[] | [.attachments[1:][].size_bytes]] == [[16], [17]]'
 check_all

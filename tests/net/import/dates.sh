@@ -55,43 +55,43 @@ dated DT0TEST009 received 2025-06-05
 
 say "a list of certificates is decided as a whole, also for a row that is accepted later"
 titles='Report Date,System Serial,Disk Serial,Erasure State'
-write g.csv "$titles" '03/11/2025 10:30,DT0TEST010,S3DTTST010,Successful' \
-	'03/25/2025 10:30,DT0TEST011,S3DTTST011,Successful'
+write g.csv "$titles" '03/11/2025 10:30,DT0WIPED10,S3DTTST010,Successful' \
+	'03/25/2025 10:30,DT0WIPED11,S3DTTST011,Successful'
 exits 65 trac alpha import "$WORK/g.csv"
 item=$(trac alpha review --json | jq '.items[] | select(.what | test("S3DTTST010")).number')
-exits 0 trac alpha review --accept "$item" serial=DT0TEST010
-dated DT0TEST010 data_erased 2025-03-11T10:30
+exits 0 trac alpha review --accept "$item" serial=DT0WIPED10
+dated DT0WIPED10 data_erased 2025-03-11T10:30
 
 say "an ambiguous list of certificates waits until the order is given"
-write h.csv "$titles" '03/11/2025 10:30,DT0TEST012,S3DTTST012,Successful'
+write h.csv "$titles" '03/11/2025 10:30,DT0WIPED12,S3DTTST012,Successful'
 exits 65 import h.csv
 grep -q -- --date-order "$WORK/out" || fail "no advice: $(cat "$WORK/out")"
-json_matches '[.devices[] | select(.data == "erased")] == []' trac alpha show --json DT0TEST012 ||
+json_matches '[.devices[] | select(.data == "erased")] == []' trac alpha show --json DT0WIPED12 ||
 	fail "a wipe with an ambiguous date counts"
 exits 0 import h.csv --date-order month-first
-dated DT0TEST012 data_erased 2025-03-11T10:30
+dated DT0WIPED12 data_erased 2025-03-11T10:30
 assert_json '[.items[] | select(.what | test("S3DTTST012"))] == []' trac alpha review --json
 
 say "title rows above the header of a list of certificates are skipped"
 write j.csv 'Blancco; "Rapports' 'Filter: Erasure State = any, sorted by Disk Serial' '' "$titles" \
-	'03/25/2025 10:30,DT0TEST014,S3DTTST014,Successful' \
-	'03/11/2025 10:30,DT0TEST015,S3DTTST015,Successful'
-write k.csv 'Blancco report,,,' "$titles" '03/25/2025 10:30,DT0TEST016,S3DTTST016,Successful'
+	'03/25/2025 10:30,DT0WIPED14,S3DTTST014,Successful' \
+	'03/11/2025 10:30,DT0WIPED15,S3DTTST015,Successful'
+write k.csv 'Blancco report,,,' "$titles" '03/25/2025 10:30,DT0WIPED16,S3DTTST016,Successful'
 exits 0 import j.csv
 exits 0 import k.csv
-dated DT0TEST014 data_erased 2025-03-25T10:30
-dated DT0TEST015 data_erased 2025-03-11T10:30
-dated DT0TEST016 data_erased 2025-03-25T10:30
+dated DT0WIPED14 data_erased 2025-03-25T10:30
+dated DT0WIPED15 data_erased 2025-03-11T10:30
+dated DT0WIPED16 data_erased 2025-03-25T10:30
 sed -i 1,3d "$WORK/j.csv"
 assert_json '.recorded == 0' import j.csv --json
 
 say "an answer is also needed for an inventory with an ambiguous date"
 write i.xml '<REQUEST><CONTENT><ACCESSLOG><LOGDATE>03/11/2025</LOGDATE></ACCESSLOG>' \
-	'<BIOS><SSN>DT0TEST013</SSN></BIOS></CONTENT></REQUEST>'
+	'<BIOS><SSN>DT0WIPED13</SSN></BIOS></CONTENT></REQUEST>'
 exits 65 import i.xml
 grep -q -- --date-order "$WORK/out" || fail "no advice: $(cat "$WORK/out")"
 exits 0 import i.xml --date-order day-first
-dated DT0TEST013 identified 2025-11-03
+dated DT0WIPED13 identified 2025-11-03
 
 say "trac review --date replaces only the dates of rows that are missing or rejected"
 write k.csv kind,date,serial,maker,place stocked,2025-02-03,DT0TEST101,HP,moon \

@@ -4,6 +4,7 @@
 # area: import
 # cost: light sanitized
 . "$(dirname "$0")/../begin.bash"
+confirming similar_number
 cases=$(cd "${TRAC_CASES:-../shared/data/cases}" 2>/dev/null && pwd) || {
 	echo "missing: ../shared/data/cases"
 	exit 0

@@ -23,7 +23,7 @@ say "a good wipe waits for a person, who records all reports at once"
 laptop_log spool/left/one.txt 5CG0000001 good
 laptop_log spool/right/two.txt 5CG0000002 good
 cp "$WORK/spool/right/two.txt" "$WORK/spool/right/copy.txt"
-inventory spool/right/lshw.json 5CG0000009 S5CG0000009
+inventory spool/right/lshw.json 5CG0000099 S5CG0000099
 collect 5
 is_not_erased 5CG0000001
 assert_json '[.inbox[] | [.bench, .reports, .wipes]] == [["left", 1, 1], ["right", 2, 1]]' \
@@ -35,7 +35,7 @@ is_erased 5CG0000001
 is_not_erased 5CG0000002
 assert_json '.reports == 2 and .waiting == 0' trac shop inbox record --json
 is_erased 5CG0000002
-shows shop 5CG0000009 identified || fail "the inventory without a date is not recorded"
+shows shop 5CG0000099 identified || fail "the inventory without a date is not recorded"
 
 say "files are not taken twice, and are deleted after an hour"
 collect 5

@@ -4,6 +4,7 @@
 # area: import
 # cost: light
 . "$(dirname "$0")/../begin.bash"
+confirming similar_number
 . tests/net/erasure/reports.bash
 
 make_authority

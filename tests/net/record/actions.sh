@@ -107,7 +107,7 @@ refused 65 'has no field' "${record[@]}" stored "$serial" place=shop colour=red
 # The two exceptions follow "If it came from another workshop" and "If it was found".
 ! msgcat --no-wrap cli/fr.po | sed 's/  # .*//' |
 	grep -E 'trac (record|edit) [^\\]*%s[^\\]*=[a-z0-9]' |
-	grep -v -e ' origin=network"$' -e ' reason=found\\n"$' ||
+	grep -v -e ' origin=network date=DATE"$' -e ' reason=found\\n"$' ||
 	fail "these messages propose a value for the user's device"
 
 say "a plain device is the known one, unless another maker is typed"

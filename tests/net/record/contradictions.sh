@@ -36,10 +36,13 @@ contradiction() {
 	assert_json "[.warnings[] | select(.contradicts).code] == [\"$1\"]" \
 		script_records "${@:3}" "confirm=$1" --dry-run --json
 }
-# follow_advice N WORD...: a script is refused, and runs the Nth command that it is advised
+# follow_advice N WORD...: a script is refused, and runs the Nth command that it is advised, with
+# today's date and the reason $REASON
 follow_advice() {
+	local command
 	exits 65 script_records "${@:2}"
-	TRAC_HOME=$WORK/shop PATH=$BIN:$PATH sh -c "$(grep '^  trac ' "$WORK/err" | sed -n "$1p")" \
+	command=$(grep '^  trac ' "$WORK/err" | sed -n "s/=DATE/=today/; s/=REASON/=${REASON:-}/; $1p")
+	TRAC_HOME=$WORK/shop PATH=$BIN:$PATH sh -c "$command" \
 		</dev/null &>"$WORK/advised" || fail "the advice does not work: $(<"$WORK/advised")"
 }
 has_events() {
@@ -65,7 +68,7 @@ has_events 5CG0000AAA tested 0 && has_events 5CG0000AAA graded 0 && has_events 5
 follow_advice 2 tested 5CG0999ZZZ passed type=laptop grade=a
 has_events 5CG0999ZZZ tested 1 && has_events 5CG0999ZZZ graded 1
 typed wiped 5CG0000BBB <<<y || fail "a yes is refused: $(<"$WORK/screen")"
-questioned 'has not arrived' tested 5CG0000BBB passed type=laptop
+ordinary tested 5CG0000BBB passed type=laptop
 
 say "a script at a terminal gets no question, and a person gets it for a complete event too"
 exits 65 script -qec "'$BIN/trac' --home '$WORK/shop' record wiped 5CG0000CCC; exit \$?" /dev/null \
@@ -79,16 +82,17 @@ rec lent 5CG1000LEN 10 "${HOUSEHOLD[@]}" -q
 rec rented 5CG1000REN 10 "${HOUSEHOLD[@]}" price=5 -q
 rec given 5CG1000PAR 10 recipient_type=intermediary public=association -q
 give 5CG1000GIV 10 -q
-contradiction still_away 'trac record returned 5CG1000LEN reason=loan_ended' received 5CG1000LEN
-contradiction still_away "reason=from_partner date=$(day 20)" received 5CG1000PAR "date=$(day 20)"
+contradiction still_away 'trac record returned 5CG1000LEN reason=REASON' received 5CG1000LEN
+contradiction still_away "reason=REASON date=$(day 20)" received 5CG1000PAR "date=$(day 20)"
 questioned '5CG1000LEN: still lent' received 5CG1000NEW 5CG1000LEN
 collected=$(trac shop indicators I01 --json | jq '[.figures[].numerator] | add')
 for device in 5CG1000LEN 5CG1000REN 5CG1000PAR; do
+	[ $device = 5CG1000PAR ] && REASON=from_partner || REASON=loan_ended
 	follow_advice 1 received $device "date=$(day 20)"
 	has_events $device returned 1
 done
 counts I01 "$collected"
-contradiction still_away 'still lent' received 5CG1000LEN "date=$(day 15)"
+refused 65 'still lent' script_records received 5CG1000LEN "date=$(day 15)"
 contradiction still_away 'trac record returned 5CG1000GIV' received 5CG1000GIV
 ordinary received 5CG1000GIV "donor=Luc Vidal" donor_type=individual
 

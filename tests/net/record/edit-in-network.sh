@@ -24,12 +24,12 @@ trac alpha edit sent agreement=FNE
 assert_json '.devices[0].holder == "beta" and all(.. | .notes? | arrays | .[]; . != "shipment")' \
 	trac alpha show 8CC7EDIT05 --json
 
-say "a node that cannot read histories yet says that a correction was not checked"
+say "a node that awaits its admission checks a correction against its own log"
 trac new init workshop --authority "$VKEY" --name new --peer "$JOIN" --commune 31555 >/dev/null
 start new
 trac new record cost_recorded item=labour tax_included=no amount=1 id=cost
-assert_json '[.warnings[].code] == ["not_checked"]' \
-	trac new record corrected target=cost reason=did_not_occur --json
+exits 0 trac new record corrected target=cost reason=did_not_occur
+refused 65 already_undone trac new record corrected target=cost reason=did_not_occur --json
 
 say "a range does not undo an older event that a redaction has logged again"
 cost() {

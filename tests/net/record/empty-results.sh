@@ -62,6 +62,8 @@ exits 0 stream '{"kind": "received", "serial": "5CG4000AA1", "result": null}'
 exits 0 stream '{"kind": "wiped", "serial": "5CG4000AA1", "status": null, "result": "failure"}'
 
 say "a source without a place for the result states a success"
+waiting=$(trac shop review --json | jq -r '[.items[].number] | join(",")')
+exits 0 trac shop review --dismiss "$waiting" --reason unusable
 exits 0 stream "{\"kind\": \"wiped\", \"serial\": \"$PC\", \"tool\": null}"
 erased $PC true
 exits 0 sheet serial,action,date "5CG5000AA1,received,$(day 1)" "5CG5000AA1,wiped,$(day 2)"

@@ -54,21 +54,21 @@ say "an accepted line needs a further confirmation for a new contradiction"
 arrive PF3000CC 1 -q && give PF3000CC 2 -q
 printf '{"action": "given", "serial": "PF4000DD", "public": "low_income"}\n' |
 	exits 65 trac shop record -
-arrive PF4000DD 1 -q && give PF4000DD 2 -q
+printf '{"action": "%s", "serial": "PF4000DD", "date": "%s", "confirm": "behind_review"}\n' \
+	received "$(day 1)" given "$(day 2)" | trac shop record - -q
 refused 65 confirm=already_gone trac shop review --accept "$(last_item)" </dev/null
 exits 0 trac shop review --accept "$(last_item)" confirm=already_gone </dev/null
 
-say "a refused request records nothing, and its failed wipe waits once"
+say "a refused request records nothing, except its failed wipe, once"
 next && ready "$PC"
 for _ in first retry; do
 	api 422 POST /events "[{\"kind\": \"wiped\", \"serial\": \"$PC\", \"result\": \"failure\"},
 		{\"kind\": \"wiped\", \"serial\": \"PF5000EE\"}]"
-	json_matches '[.recorded, .index, .confirm] == [0, 1, ["not_arrived"]]' cat "$WORK/out" ||
-		fail "$(<"$WORK/out")"
-	waiting 3
+	json_matches '[.failed_wipes, .index, .confirm] == [1, 1, ["not_arrived"]]' \
+		cat "$WORK/out" || fail "$(<"$WORK/out")"
+	assert_json '[.devices[0].events[] | select(.body.result == "failure")] | length == 1' \
+		trac shop show "$PC" --json
 done
-erased "$PC" true
-exits 0 trac shop review --accept "$(last_item)" </dev/null
 erased "$PC" false
 
 say "a register sets a contradicted row aside, and records it with --confirm"

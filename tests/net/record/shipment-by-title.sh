@@ -3,7 +3,7 @@
 # area: record
 # cost: light sanitized
 . "$(dirname "$0")/../begin.bash"
-confirming never_received unknown_recipient
+confirming never_received
 
 send() { trac alpha record transfer_sent serial="$1" maker=HP recipient="$2" nature=ownership; }
 is_sent_to() {

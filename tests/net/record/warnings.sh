@@ -65,7 +65,7 @@ say "own ids work in every field that cites an event"
 posts 200 "[$(event received id=R-3 serial=5CG8CITE01 "${ARRIVAL[@]}"),
 	$(event refurbished_declared serial=5CG8CITE01 maker=HP reference=R-3),
 	$(event transfer_sent id=T-1 serial=5CG8CITE01 maker=HP recipient=beta nature=ownership),
-	$(event transfer_received serial=5CG8CITE01 maker=HP shipment=T-1),
+	$(event transfer_received serial=5CG8CITE01 maker=HP shipment=T-1 confirm=still_away),
 	$(event identity_linked a=serial:5CG8CITE01:HP b=serial:5CG8CITE0I:HP direction=link \
 		evidence=R-3),
 	$(event corrected target=S-2 reason=did_not_occur)]"

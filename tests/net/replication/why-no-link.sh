@@ -4,6 +4,7 @@
 # area: replication
 # cost: light
 . "$(dirname "$0")/../begin.bash"
+confirming not_arrived
 
 status_has() { trac "$1" status --json | grep -F -- "$2" >/dev/null; }
 silent() { ! status_has "$@"; }

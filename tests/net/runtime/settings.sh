@@ -4,6 +4,7 @@
 # area: runtime
 # cost: light
 . "$(dirname "$0")/../begin.bash"
+confirming not_arrived
 
 make_authority
 trac alpha init workshop --authority "$VKEY" --name alpha --peer "$JOIN" >/dev/null

@@ -92,7 +92,7 @@ unsaid '[0-9]\. .*did not'                 # a correction is no mistake to choos
 field_is alpha own_size $((size + 3)) || fail "not two events and a correction"
 [ "$(grep -c 'CZC6TST889.*, lost' "$WORK/out")" = 5 ] || fail "offered again: $(cat "$WORK/out")"
 trac alpha show CZC6TST889 >"$WORK/out"
-said 'Received at'
+said 'In stock at'
 
 say "to which workshop: by number or title, and no name that nobody has"
 scan alpha CZC6TST889 transfer_sent 'atelier ariege' possession '' quit

@@ -72,6 +72,9 @@ if [ "$task" = receipt ]; then
 	start_public_hub hub
 	make_node workshop beta --commune 31555
 	start beta
+elif [ "$task" = shipment ]; then
+	make_node workshop beta --title 'Atelier du Lot' --commune 46042
+	start beta
 fi
 start alpha
 [ "$task" != receipt ] || wait_for 60 "alpha has the address of the pages" knows_pages alpha
