@@ -283,7 +283,7 @@ static unsigned apply_kind(struct fold *f, int at, const struct entry *e)
 	if (tag == TRAC__EVENT__BODY_REFURBISHED_DECLARED)
 		return declare_refurbished(f, at);
 	/* A declaration after a wipe that was too weak counts once the wipe is made good. */
-	if (f->left)
+	if (f->left || entry_is_departure(e))
 		f->weak_declaration = NULL;
 	if (f->weak_declaration && !data_are_left(f))
 		declare_refurbished(f, (int)(f->weak_declaration - f->life->line));

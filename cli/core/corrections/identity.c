@@ -69,6 +69,7 @@ static bool is_transfer_between(const struct form *s, const struct form *other)
 	const struct life *own = form_life(s), *theirs = form_life(other);
 	const struct life_input *arrival = life_arrival(theirs, other->known.place.last_holder);
 	return *other->known.place.shipment
+	       || life_estimated_arrival(own, other->known.place.last_holder)
 	       || (is_sent_to(theirs, s->member) && !life_arrival(theirs, s->member))
 	       || (arrival && !life_arrival(own, arrival->author)
 		   && is_sent_to(own, arrival->author))

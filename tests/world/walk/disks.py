@@ -135,8 +135,10 @@ def offered_answers(story, step):
 def without_number(offers, name):
     """Returns the offered answer that means this disk without a number, or None."""
     is_original = any(name in disks for _, disks in THINGS.values())
-    return next((words for words, label in offers[::-1] if NO_NUMBER.fullmatch(words[0])
-                 and (not is_original or 'came with' in label)), None)
+    fitting = [words for words, label in offers[::-1] if NO_NUMBER.fullmatch(words[0])
+               and is_original == ('came with' in label)]
+    others = [words for words, _ in offers if words == ['disk=another'] and not is_original]
+    return next(iter(fitting + others), None)
 
 
 def answer_removal(story, node, step):

@@ -148,8 +148,8 @@ def has_comparable_numbers(world):
 
 
 def announced_as(thing):
-    """Returns the devices whose lot may apply to a first arrival. The product copies the
-    announced lot of a mistyped number into the arrival. Its correction keeps that lot, because the
+    """Returns the devices whose lot and agreement may apply to a first arrival. The product
+    copies those of a mistyped number into the arrival. Its correction keeps them, because the
     device may well have come in the same delivery."""
     return {thing.name, thing.taken_for}
 

@@ -416,10 +416,10 @@ def laws_of_outputs(observer, world, own):
     yield ('agreement: requests met, on their page and in I03n',
            read_requests_met(alpha) - observer.met_before,
            total(own['alpha'], 'I03n') - total(observer.before['alpha'], 'I03n'))
-    yield ('agreement: an arrival has the agreement of its announcement',
-           observer.read_agreed() - observer.agreed_before,
-           sum([one.donor for one in t.cycles if one.arrival.act != 'refused'][:1] == ['town']
-               for t in world.announced('town')))
+    agreed = observer.read_agreed() - observer.agreed_before
+    least, most = world.arrived_under_agreement('town')
+    yield ('agreement: an arrival has the agreement of its announcement', agreed,
+           min(max(agreed, least), most))
     yield 'no dead end: each dispute has ended', observer.disputes(), []
 
 

@@ -881,6 +881,14 @@ class World:
         return (sum(thing.name in ANNOUNCED for thing in given),
                 sum(bool(why.announced_as(thing) & set(ANNOUNCED)) for thing in given))
 
+    def arrived_under_agreement(self, donor):
+        """Returns the least and the greatest number."""
+        announced = {thing.name for thing in self.announced(donor)}
+        given = [thing for thing in self.devices() if [donor] == [
+            one.donor for one in thing.cycles if one.arrival.act != 'refused'][:1]]
+        return (sum(thing.name in announced for thing in given),
+                sum(bool(why.announced_as(thing) & announced) for thing in given))
+
     def is_reused(self, thing, cycle):
         return thing.place_in(cycle) in AWAY or (not cycle.end
                                                  and bool(thing.owner or self.is_ready(thing)))
