@@ -311,10 +311,12 @@ int correction_add(struct batch *b, struct correction c, struct fault *f)
 int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
 	       struct fault *f)
 {
-	const bool is_link = original->body_case == TRAC__EVENT__BODY_IDENTITY_LINKED;
+	const struct life_line *moved = a->move ? a->move->only : NULL;
+	const bool has_copy = original->body_case != TRAC__EVENT__BODY_IDENTITY_LINKED
+			      && !(moved && event_implies(moved->input->event, original));
 	uint8_t correction[EVENT_ID_SIZE];
 	struct copy copy;
-	if (!is_link && add_copy(c, original, a, &copy, f) < 0)
+	if (has_copy && add_copy(c, original, a, &copy, f) < 0)
 		return -1;
 	/* action_find_recorded() compares the second half of an id, and so finds this correction
 	 * under the old number. The first half has room for the LOOKUP_EVENTS_MAX events of a
@@ -322,7 +324,7 @@ int copies_add(struct copies *c, const Trac__Event *original, const struct amend
 	memcpy(correction, c->edit, EVENT_ID_SIZE);
 	put_u64(correction, get_u64(correction) ^ ++c->count);
 	return correction_add(c->batch,
-			      (struct correction){ original->id.data, is_link ? NULL : copy.id,
+			      (struct correction){ original->id.data, has_copy ? copy.id : NULL,
 						   correction, .line = c->line },
 			      f);
 }

@@ -37,7 +37,8 @@ int copies_read_whole(const char *home, const Trac__Event *e, Trac__Event **out,
  * and new values to `differences`, as in struct correction_result. It stores no name. */
 Trac__Event *copies_preview(struct batch *b, const Trac__Event *e, const struct fields *changes,
 			    bool french, json_t *differences, struct fault *f);
-/* Adds the copy and the correction of its original to the batch. A link is only withdrawn. */
+/* Adds the copy and the correction of its original to the batch. A link is only withdrawn, and
+ * so is the arrival that a moved event has implied. */
 int copies_add(struct copies *c, const Trac__Event *original, const struct amendment *a,
 	       struct fault *f);
 

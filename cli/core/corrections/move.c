@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/core/actions/actions.h"
+#include "cli/core/recording/warnings.h"
 #include "proto/device/device.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"
@@ -89,6 +90,8 @@ bool move_is_companion(const struct life_line *line, const struct life_line *oth
 	if (line == other || !line_stands(other)
 	    || strcmp(line->input->author, other->input->author) != 0)
 		return false;
+	if (event_implies(a, b))
+		return true;
 	if (move_cites_report(a) && move_cites_report(b))
 		return !memcmp(event_cited_report(a)->data, event_cited_report(b)->data, HASH_SIZE);
 	/* A description and a grade are true without the event that they came with. */

@@ -23,6 +23,16 @@ static void derive_id(const Trac__Event *cause, enum implied what, uint8_t out[E
 	memcpy(out + ID_TIME_SIZE, h.b, EVENT_ID_SIZE - ID_TIME_SIZE);
 }
 
+bool event_implies(const Trac__Event *work, const Trac__Event *arrival)
+{
+	uint8_t id[EVENT_ID_SIZE];
+	if (!arrival->estimated || work->id.len != EVENT_ID_SIZE
+	    || arrival->id.len != EVENT_ID_SIZE)
+		return false;
+	derive_id(work, IMPLIED_ARRIVAL, id);
+	return !memcmp(id, arrival->id.data, EVENT_ID_SIZE);
+}
+
 /* The event is logged after its cause, but must precede it. */
 static Trac__Event begin_event(const Trac__Event *cause, uint8_t id[EVENT_ID_SIZE])
 {

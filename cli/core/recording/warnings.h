@@ -32,6 +32,8 @@ bool status_fits_return(const struct device_status *s, Trac__ReturnReason reason
 /* Returns true if these data belong to a user who brought the device for repair. */
 bool status_holds_user_files(const struct device_status *s);
 
+/* Returns true if that work has recorded that arrival. */
+bool event_implies(const Trac__Event *work, const Trac__Event *arrival);
 /* Returns the status that the device would have if the member had recorded its arrival. */
 struct device_status status_as_arrived(struct device_status s, const char *member);
 /* Returns true if the rules take the device to be here for such an event, because it was sent here

@@ -31,6 +31,18 @@ refused 65 already_here tell beta 5CG1101AAA 07 arrived
 assert_json '[.devices[0].events[] | select(.kind == "transfer_received" and
 	all(.notes[]; . != "corrected")).time[:10]] == ["2026-03-07"]' trac beta show 5CG1101AAA --json
 
+say "the arrival goes with its work, if that is undone or was about another device"
+for correction in undo edit; do
+	serial=5CG7707${correction^^} words=(--yes)
+	[ $correction = undo ] || words=(--merge serial=5CG1101AAA)
+	prepare "$serial"
+	entry=$(trac beta record graded "$serial" grade=a date=2026-03-10 --json |
+		jq -r '.events[0].reference')
+	exits 0 trac beta $correction "$entry" "${words[@]}"
+	assert_json '.devices[0].state == "in_transfer"' trac beta show "$serial" --json
+	tell beta "$serial" 11 arrived
+done
+
 say "a hand-over that records the arrival keeps its new token"
 prepare 5CG6606FFF
 assert_json '.recorded == 2 and (.beneficiaries | length) == 1' \

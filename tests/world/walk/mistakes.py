@@ -170,6 +170,13 @@ def make(story, step):
 
 # --- a wrong number or maker ---
 
+def has_events(story, shop, number):
+    shown = story.network.nodes[shop].trac('show', number, may_fail=True)
+    return any(one['author'] == shop and one['counted'] and one['kind'] != 'corrected'
+               and 'corrected' not in one['notes']
+               for device in shown.get('devices', []) for one in device['events'])
+
+
 def renumber(story, step):
     """The step's workshop edits the device, and all follow the advice that tracd then gives."""
     def edit(shop, target, *fields):
@@ -199,6 +206,10 @@ def renumber(story, step):
                for one in said.get('effects', [])):
             for one in arrivals[1:]:
                 said = edit(*one, serial) if 'detail' not in said else said
+            # A report has followed its disk to the old number.
+            for shop in thing.read_at & {one.split('/')[0] for one in reports}:
+                if has_events(story, shop, old) and 'detail' not in said:
+                    said = edit(shop, old, serial)
         elif any('earlier visits' in one['detail'] for one in said.get('effects', [])):
             for one in arrivals * thing.has_travelled:
                 if one[0] == own[0][0] and one != own[0] and 'detail' not in said:
