@@ -30,7 +30,7 @@ KINDS = {'wiped': 'data_erased', 'disk_destroyed': 'medium_destroyed',
 
 # --- reports ---
 
-def review(node, accepts_all, device=None, time=None):
+def review(node, accepts_all, device=None, time=None, is_bench=False):
     """Empties the review queue, which all walks share. An unexpected question is an error."""
     for item in node.trac('review')['items']:
         if 'its event was taken back' in item['why']:  # An earlier step has undone this report.
@@ -39,7 +39,9 @@ def review(node, accepts_all, device=None, time=None):
         # The bench's clock is right, so the user confirms the order of the day's events.
         answers = re.findall(r'accept this item with (date=\S+)\.', item['why'])
         answers += [f'date={time}'] * ('came back on the day of this wipe' in item['why'])
-        answers += [f'serial={device}'] * bool(device)
+        # After a mistake, a disk may be recorded in two devices.
+        if is_bench or (device and accepts_all and 'which one has it' in item['why']):
+            answers.append(f'serial={device}')
         number, refusal = str(item['number']), item['why']
         if answers or accepts_all:
             refusal = entrances.run(node, 'review', '--accept', number, *answers).get('detail')
@@ -68,7 +70,7 @@ def import_log(story, node, step):
     has_wrong_size = any(one.answers.get('after_bytes', SIZE) != SIZE for one in story.steps()
                          if one.answers.get('medium.serial') in step.answers['log'])
     review(node, story.world().is_mistaken(step) or story.world().mistyped() or has_wrong_size,
-           device * (host == 'bench'), story.time_of(step))
+           device, story.time_of(step), host == 'bench')
     node.pages = {}
 
 
