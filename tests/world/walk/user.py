@@ -235,7 +235,10 @@ class Story:
             typed['a.request'] = [code for code in [self.requests[int(step.answers['request'])]]
                                   if code in form.choices['a.request']] or ['']
         typed |= disks.state_disks(self, step, form)
-        if 'a.medium.type' in form.choices:
+        # A removal takes the type of a listed disk, for which trac scan does not ask.
+        is_listed = step.act == 'disk_removed' and set(typed.get('a.medium.serial', [])) & set(
+            form.choices.get('a.medium.serial', [])) - {'another'}
+        if 'a.medium.type' in form.choices and not is_listed:
             typed['a.medium.type'] = [disk_type(disk_of(step))]
         if 'a.day' in form.sent:
             typed['a.day'] = [step.day]
