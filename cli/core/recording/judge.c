@@ -385,6 +385,13 @@ static bool takes_back_shipment(const struct trial *t, const struct life *before
 	    || kind_movement(t->one->kind) != MOVEMENT_ARRIVAL
 	    || strcmp(sent->input->author, t->batch->member) != 0)
 		return false;
+	const Trac__Event *e = t->one->event;
+	const ProtobufCBinaryData *own = &sent->input->event->id;
+	/* The addressee has sent it back with a shipment that is not known here yet. */
+	if (e->body_case == TRAC__EVENT__BODY_TRANSFER_RECEIVED
+	    && e->transfer_received->shipment.len == own->len
+	    && memcmp(e->transfer_received->shipment.data, own->data, own->len) != 0)
+		return false;
 	const char *addressee = sent->input->event->transfer_sent->recipient;
 	return addressee && registry_by_name(members->registry, addressee)
 	       && strcmp(addressee, t->batch->member) != 0;

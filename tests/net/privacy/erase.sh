@@ -6,7 +6,7 @@
 # area: privacy
 # cost: waiting sanitized
 . "$(dirname "$0")/../begin.bash"
-confirming never_received repeated
+confirming never_received repeated still_away
 
 NAME=Kowalczyk
 NODES=(authority lille lyon alpha beta)

@@ -86,7 +86,7 @@ size=$(field alpha own_size)
 say "$count inputs became $size events"
 [ "$size" -gt 80 ] || fail "texts that name people are refused"
 wait_for 20 "beta has all" field_is beta entries "$size"
-for serial in 5CG8301XYK 5CG9442RTV; do
+for serial in 5CG8377XYK 5CG9442RTV; do
 	trac alpha show "$serial" >/dev/null || fail "$serial is not recorded: its door was closed"
 done
 left=

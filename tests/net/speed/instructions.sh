@@ -94,7 +94,7 @@ mkdir "$WORK/logs"
 log=tests/vectors/benches/shredos-stick/nwipe_log_20261201-100000.txt
 arrival='"type": "laptop", "maker": "HP", "donor_type": "company"'
 for n in $(seq -w $DEVICES); do
-	sed "s/5CG8TSTS01/5CG83000$n/; s/S3TSTS01/S3TS00$n/" $log >"$WORK/logs/$n.txt"
+	sed "s/5CG8TSTS01/5CG93000$n/; s/S3TSTS01/S3TS00$n/" $log >"$WORK/logs/$n.txt"
 	cat <<-END
 		{"kind": "received", "serial": "5CG82000$n", $arrival}
 		{"kind": "wiped", "serial": "5CG82000$n"}
