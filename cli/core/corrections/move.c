@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cli/core/actions/actions.h"
-#include "cli/core/recording/warnings.h"
+#include "cli/core/recording/recording.h"
 #include "proto/device/device.h"
 #include "proto/event/id.h"
 #include "proto/event/keys.h"

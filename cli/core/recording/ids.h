@@ -4,6 +4,7 @@
 
 #include "cli/core/client/client.h"
 #include "cli/core/fields/fields.h"
+#include "proto/members/registry.h"
 #include "proto/tree/tree.h"
 
 struct batch;

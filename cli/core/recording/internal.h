@@ -96,8 +96,6 @@ struct finding *batch_finding(const struct batch *b, unsigned position);
 unsigned batch_action_end(const struct batch *b, unsigned position);
 /* Removes the refused events, and the first `sent` ones. */
 void batch_compact(struct batch *b, unsigned sent);
-/* Returns a copy that unpack_free() frees, or NULL if the event is invalid. */
-Trac__Event *event_copy(const Trac__Event *e, struct fault *f);
 
 /* Moves the waiting events to the front of the held ones, which are a stack. */
 void batch_hold(struct batch *b, struct buffer *held);

@@ -1,5 +1,5 @@
 /* Reads and writes the review list. What was accepted and taken back since waits again. */
-#include "cli/core/actions/action.h"
+#include "cli/core/actions/actions.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"
 #include "cli/core/review/review.h"

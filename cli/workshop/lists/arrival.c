@@ -69,7 +69,7 @@ static int edit(struct list_plan *i, const struct life_input *arrival, const str
 {
 	struct copies copies = { i->batch, .line = i->list.line };
 	const bool is_unsent = arrival->index >= INDEX_PENDING;
-	Trac__Event *original = event_copy_checked(arrival->event, f);
+	Trac__Event *original = event_copy(arrival->event, f);
 	random_event_id(clock_now_ms(), copies.edit);
 	const bool is_edited =
 		original

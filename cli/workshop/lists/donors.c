@@ -223,12 +223,27 @@ int donors_store_seen(struct list_plan *plan, struct fault *f)
 	return rc;
 }
 
+/* Returns the highest sensitivity that the row names under an unknown title, or 0. */
+static int find_unread_sensitivity(const struct list *l)
+{
+	int highest = 0;
+	for (unsigned i = 0; i < l->columns; i++) {
+		if (l->column[i].passed != PASSED_UNKNOWN)
+			continue;
+		const int named = word_value(&trac__sensitivity__descriptor, list_text(l, i));
+		if (named > TRAC__SENSITIVITY__STANDARD && named > highest)
+			highest = named;
+	}
+	return highest;
+}
+
 /* The answer is no part of the row's id, so another answer records nothing twice. */
 int row_take_sensitivity(struct list_plan *plan, struct fields *row, struct fault *f)
 {
-	const int is = plan->option.sensitivity;
 	if (fields_value(row, "sensitivity") || !row_is_given(row))
 		return 0;
+	const int unread = find_unread_sensitivity(&plan->list);
+	const int is = unread > plan->option.sensitivity ? unread : plan->option.sensitivity;
 	plan->count.no_sensitivity += !is;
 	return is ? fields_add(row, "sensitivity",
 			       word_of(&trac__sensitivity__descriptor, is, false), f)

@@ -20,9 +20,10 @@ arrivals_are() {
 printf '%s\n' kind=received donor_type=company >"$WORK/map"
 
 for day in 1 2 9; do
-	for way in column option; do
+	for way in column unknown option; do
 		serial=5CG$day${day}0${way^^} stated=(';Sensibilité' ';Diffusion restreinte')
-		[ $way = column ] || stated=('' '' --sensitivity restricted)
+		[ $way != unknown ] || stated[0]=';Protection'
+		[ $way != option ] || stated=('' '' --sensitivity restricted)
 		rec received "$serial" 2 maker=HP type=laptop donor_type=company -q
 		rec wiped "$serial" 3 -q
 		exits 0 list "$serial" $day "${stated[@]}"
