@@ -97,6 +97,9 @@ static void advise(const json_t *warning, struct buffer *out)
 		write_format(out, "%s\n  %s\n", introduce(command), command);
 	if (strstr(command, "=DATE") || strstr(command, "=REASON"))
 		write_format(out, "%s\n", _("Replace the words in capitals with the true values."));
+	if (strstr(command, "trac record received") == command && !strstr(command, "origin="))
+		write_format(out, "%s\n",
+			     _("If it came from another workshop, add origin=network."));
 	if (nearest)
 		write_format(out, _("Did you mean %s?\n"), safe(json_string_value(nearest)));
 }

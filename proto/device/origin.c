@@ -165,6 +165,7 @@ const struct life_line *life_unanswered_shipment(const struct life *l, const cha
 			continue;
 		if (movement == MOVEMENT_DEPARTURE || movement == MOVEMENT_ARRIVAL)
 			is_answered = movement == MOVEMENT_ARRIVAL && !e->estimated
+				      && e->body_case != TRAC__EVENT__BODY_RETURNED
 				      && !event_reports_missing(e);
 	}
 	return nullptr;

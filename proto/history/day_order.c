@@ -155,12 +155,20 @@ static bool is_kind(const struct slot *s, Trac__Event__BodyCase tag)
 	return s->input->event->body_case == tag;
 }
 
+/* On the night when the clocks go forward, the next day seems to start an hour early. */
+static bool starts_later_day(const struct slot *s, const struct slot *earlier)
+{
+	const Trac__Event *e = s->input->event;
+	return first_place(e) != e->time_ms && event_day(e) > event_day(earlier->input->event);
+}
+
 /* Returns the end of the slots after `at` that are on its day. */
 static size_t window_end(const struct slot *slot, size_t count, size_t at)
 {
 	const int64_t end_ms = day_start(slot[at].input->event) + DAY_MS;
 	size_t end = at + 1;
-	while (end < count && end - at < WINDOW && slot[end].ms < end_ms)
+	while (end < count && end - at < WINDOW && slot[end].ms < end_ms
+	       && !starts_later_day(&slot[end], &slot[at]))
 		end++;
 	return end;
 }
@@ -308,7 +316,10 @@ static int64_t place_departure(const struct slot *slot, size_t count, size_t at)
 				       : ms;
 		ms = other->ms + 1;
 	}
-	return has_only_day && end - at < WINDOW ? day_start(s->input->event) + DAY_MS - 1 : ms;
+	if (!has_only_day || end - at >= WINDOW)
+		return ms;
+	const int64_t end_ms = day_start(s->input->event) + DAY_MS;
+	return (end < count && slot[end].ms < end_ms ? slot[end].ms : end_ms) - 1;
 }
 
 /* Returns true if `other` is the addressee's event after a shipment, or the device's return. */

@@ -136,6 +136,8 @@ class Typing:
         true = missing[-1]
         words = [one for one in rest if not re.fullmatch(r'OUTCOME|\w+=[A-Z]+', one)]
         assert not any(re.match('(date|reason)=', one) for one in words), f'"{advice}" guesses'
+        words += ['origin=network'] * (true.word == 'arrived' and 'origin=network' not in words
+                                       and word == 'received')
         is_recorded, result = self.run(true, ['record', word, *words, *true.fields,
                                               f'date={self.date(true)}'])
         if not is_recorded:

@@ -437,6 +437,7 @@ static void check_before_arrival(const struct trial *t, const struct life *befor
 	if (!t->next_arrival || is_estimate(t->next_arrival) || !is_work_on_device(t->one)
 	    || e->body_case == TRAC__EVENT__BODY_IDENTIFIED
 	    || e->body_case == TRAC__EVENT__BODY_INTAKE_REFUSED
+	    || t->next_arrival->event->body_case == TRAC__EVENT__BODY_RETURNED
 	    || (before && life_arrival(before, t->batch->member)))
 		return;
 	const Trac__Event *arrival = t->next_arrival->event;
@@ -523,7 +524,8 @@ static void judge_status(struct trial *t, const struct life *before)
 	const bool is_explained = w->text[WARNING_NOT_COUNTED] || w->text[WARNING_DISPUTED]
 				  || w->text[WARNING_NEVER_RECEIVED] || w->text[WARNING_OTHER_MAKER]
 				  || w->text[WARNING_ALREADY_GONE];
-	if (t->lacks_arrival && !is_explained && !t->is_of_spare)
+	if (t->lacks_arrival && !is_explained && !t->is_of_spare
+	    && !(before && stay_has_ended(before, member)))
 		w->text[WARNING_NOT_ARRIVED] = warning_not_arrived;
 	if (shipment)
 		judge_shipment(t, shipment);

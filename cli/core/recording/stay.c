@@ -44,12 +44,23 @@ bool stay_arrives_twice(const struct life *l, const struct life_line *line)
 	if (!next)
 		return false;
 	const Trac__Event *second = next->input->event;
-	/* A reception completes a collection, and a user may give up a device that is in repair. */
+	/* A reception completes a collection. */
 	if (first->body_case == TRAC__EVENT__BODY_COLLECTED)
 		return second->body_case == first->body_case;
-	return first->body_case != TRAC__EVENT__BODY_RETURNED
-	       || second->body_case != TRAC__EVENT__BODY_RETURNED
-	       || first->returned->reason == second->returned->reason;
+	/* A return lacks its departure, and a user may give up a device that is in repair. */
+	if (second->body_case == TRAC__EVENT__BODY_RETURNED)
+		return first->body_case == second->body_case
+		       && first->returned->reason == second->returned->reason;
+	return true;
+}
+
+bool stay_has_ended(const struct life *l, const char *member)
+{
+	for (const struct life_line *line = l->line; line < l->line + l->line_count; line++) {
+		if (is_departure(line) && is_by(line, member))
+			return true;
+	}
+	return false;
 }
 
 bool line_is_of_spare(const struct life *l, const struct life_line *line)

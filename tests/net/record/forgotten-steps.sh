@@ -42,6 +42,12 @@ rec tested 5CG2202BBB 4 failed=0 -q
 assert_json '.warnings == []' rec refurbished 5CG2202BBB 5 --json
 assert_json '.warnings == []' rec refused 5CG3303CCC 1 reason=too_old --json
 
+say "the days around the night when the clocks go forward keep their order"
+trac shop record -q received 5CG6606FFF type=laptop date=2026-03-20
+trac shop record -q wiped 5CG6606FFF date=2026-03-29
+trac shop record -q given 5CG6606FFF date=2026-03-28
+assert_json '.devices[0].alarms != []' trac shop show 5CG6606FFF --json
+
 say "a borrower may buy the device, and the delivery note is that of the sale"
 rec lent 5CG2202BBB 6 "${HOUSEHOLD[@]}" 'person=Anne Roux' -q
 assert_json '.warnings == []' rec sold 5CG2202BBB 9 price=45 'person=ROUX Anne' --json
