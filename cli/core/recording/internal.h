@@ -280,7 +280,7 @@ bool stay_arrives_twice(const struct life *l, const struct life_line *line);
  * otherwise. That holds for the stay around the line `own`, or for the present one if it is
  * NULL. */
 bool stay_is_confirmed(const struct life *l, const struct life_line *own, const char *member);
-/* Returns true if the member has recorded a departure of the device, which has therefore been here. */
+/* Returns true if the member has recorded a departure, so the device has been here. */
 bool stay_has_ended(const struct life *l, const char *member);
 /* Returns true if the member has declared the device refurbished since it was last examined. */
 bool stay_has_declaration(const struct life *l, const char *member);
