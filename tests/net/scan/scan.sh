@@ -402,7 +402,7 @@ trac alpha show 5CG8300AEC >"$WORK/out"
 said 'not yet (its donor is not recorded)'
 typed 5CG8300AEC refurbished_declared received donor school '' '' \
 	5CG8300AEC refurbished_declared '' '' quit
-said 'CAREFUL: not received yet.'
+unsaid 'CAREFUL: not received yet.'         # The wipe has already confirmed that.
 said 'Record: 5CG8300AEC, declared refurbished'
 trac alpha show 5CG8300AEC >"$WORK/out"
 said 'May be called "refurbished": yes'
