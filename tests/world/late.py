@@ -80,7 +80,8 @@ def order_of_typing(steps, chance, late, forgotten):
         if lot < forgotten:
             left_out.append(step)
         else:
-            typed.append((step.day + (chance.randint(1, 14) if lot < forgotten + late else 0), step))
+            delay = chance.randint(1, 14) if lot < forgotten + late else 0
+            typed.append((step.day + delay, step))
     return [step for _, step in sorted(typed)], left_out
 
 
@@ -130,8 +131,9 @@ class Typing:
     def follow(self, step, advice):
         """Runs a printed command, with the true values of the step that it names."""
         _, _, word, *rest = shlex.split(advice)
+        meant = (word, 'arrived') if word == 'received' else (word,)
         missing = [one for one in self.steps if one <= step and one not in self.typed
-                   and one.node == step.node and word in (one.word, 'received' * (one.word == 'arrived'))]
+                   and one.node == step.node and one.word in meant]
         assert missing, f'"{advice}" names no step that has happened'
         true = missing[-1]
         words = [one for one in rest if not re.fullmatch(r'OUTCOME|\w+=[A-Z]+', one)]
@@ -157,7 +159,8 @@ class Typing:
             if not is_recorded:
                 self.answer(step, refusal, follows_advice)
         else:
-            assert self.record(step, 'confirm=' + ','.join(codes))[0], 'a confirmation does not help'
+            is_recorded, _ = self.record(step, 'confirm=' + ','.join(codes))
+            assert is_recorded, 'a confirmation does not help'
 
     def enter(self, step, follows_advice):
         is_known = step in self.typed

@@ -52,7 +52,9 @@ class Action:
         is_bad_news = self.answers.get('result') == 'failure'
         if laptop.serial in self.unarrived and not is_bad_news:
             codes.add('not_arrived')
-        return codes - {'never_received', 'not_arrived'} if laptop.serial in self.confirmed else codes
+        if laptop.serial in self.confirmed:
+            codes -= {'never_received', 'not_arrived'}
+        return codes
 
 
 @dataclass
