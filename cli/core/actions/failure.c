@@ -53,7 +53,8 @@ static int copy_kept(const struct fields *row, enum attempt attempt, struct fiel
 	return attempt == WHOLE_ROW ? 0 : fields_add(out, "result", find_failure(row), f);
 }
 
-/* A row that is refused again on the same day gets the same id. */
+/* A row that is refused again gets the same id, so that it does not void a later wipe. A row
+ * without a date is the same only on the same day. */
 static int make_id(const struct batch *b, const struct fields *row, struct made_id *out,
 		   struct fault *f)
 {
@@ -61,8 +62,9 @@ static int make_id(const struct batch *b, const struct fields *row, struct made_
 	char today[TIME_TEXT];
 	struct fields key = {};
 	date_text(now_ms, clock_zone(now_ms), false, today);
+	const bool is_dated = *fields_text(row, "date");
 	const bool is_made = fields_copy(&key, row, f) == 0
-			     && fields_add(&key, "refused", today, f) == 0
+			     && fields_add(&key, "refused", is_dated ? "dated" : today, f) == 0
 			     && made_id_add_fields(b->id_name, &key, out, f) == 0;
 	fields_clear(&key);
 	return is_made ? 0 : -1;

@@ -67,4 +67,23 @@ for entrance in command stream broken_stream api sheet lines; do
 		is_certified "$serial" || fail "it is not certified after ${cures[number % 3]}"
 	done
 done
+
+say "a refused row that comes again on another day does not void a later wipe"
+rows=()
+for entrance in stream sheet lines; do
+	serial=5CG$((++number * 7919))FW
+	ready "$serial"
+	rows+=("$entrance $serial $(failure_of "$serial" | jq -c '.date = "2099-01-01"')")
+	"by_$entrance" "${rows[-1]#* * }" &>/dev/null || true
+	erased "$serial" false
+	wipe_again "$serial" &>/dev/null
+done
+stop shop
+set_date '+3 days'
+start shop
+for one in "${rows[@]}"; do
+	read -r entrance serial row <<<"$one"
+	"by_$entrance" "$row" &>/dev/null || true
+	erased "$serial" true
+done
 check_all
