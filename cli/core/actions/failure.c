@@ -54,7 +54,7 @@ static int copy_kept(const struct fields *row, enum attempt attempt, struct fiel
 }
 
 /* A row that is refused again gets the same id, so that it does not void a later wipe. A row
- * without a date is the same only on the same day. */
+ * without a date, or with one such as "today", is the same only on the same day. */
 static int make_id(const struct batch *b, const struct fields *row, struct made_id *out,
 		   struct fault *f)
 {
@@ -62,7 +62,7 @@ static int make_id(const struct batch *b, const struct fields *row, struct made_
 	char today[TIME_TEXT];
 	struct fields key = {};
 	date_text(now_ms, clock_zone(now_ms), false, today);
-	const bool is_dated = *fields_text(row, "date");
+	const bool is_dated = strpbrk(fields_text(row, "date"), "0123456789");
 	const bool is_made = fields_copy(&key, row, f) == 0
 			     && fields_add(&key, "refused", is_dated ? "dated" : today, f) == 0
 			     && made_id_add_fields(b->id_name, &key, out, f) == 0;

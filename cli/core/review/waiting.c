@@ -1,4 +1,4 @@
-/* Reads and writes the review list. What was accepted and taken back since waits again. */
+/* Reads and writes the review list. An accepted file waits again if its event is undone. */
 #include "cli/core/actions/actions.h"
 #include "cli/core/output/text.h"
 #include "cli/core/recording/recording.h"

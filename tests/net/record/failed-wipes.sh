@@ -78,6 +78,12 @@ for entrance in stream sheet lines; do
 	erased "$serial" false
 	wipe_again "$serial" &>/dev/null
 done
+# The same words state another failure on another day.
+ready 5CG7777NEW
+again=$(failure_of 5CG7777NEW | jq -c '.date = "today" | .colour = "red"')
+by_stream "$again" &>/dev/null || true
+wipe_again 5CG7777NEW &>/dev/null
+erased 5CG7777NEW true
 stop shop
 set_date '+3 days'
 start shop
@@ -86,4 +92,6 @@ for one in "${rows[@]}"; do
 	"by_$entrance" "$row" &>/dev/null || true
 	erased "$serial" true
 done
+by_stream "$again" &>/dev/null || true
+erased 5CG7777NEW false
 check_all
