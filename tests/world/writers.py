@@ -4,6 +4,7 @@
 - Simultaneous commands end as they would in some order.
 - So do two commands, if one is suspended while the other runs: after any of its requests, or by
   Ctrl-Z at a random system call.
+- An edit that is overtaken twice, by a return and by another edit, loses none of the three.
 - A list ends while a bench keeps recording events of its devices, and no event is lost.
 - A correction that is killed before any request, and is repeated, ends as one that was not.
 
@@ -125,14 +126,15 @@ def check_simultaneous(shop, chance):
     raise AssertionError(f'{commands} at once give {found}, and in turn {possible}')
 
 
-def overtake(device, slow, prefix, fast):
-    """Runs the fast command while the slow one is suspended. Returns false if that never is."""
+def overtake(device, slow, prefix, *fast):
+    """Runs a fast command whenever the slow one is suspended. Returns false if that ends early."""
     process = device.start(slow, prefix)
-    state = os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
-    status = device.start(fast).wait()
-    process.send_signal(signal.SIGCONT)
+    for command in fast:
+        state = os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+        status = device.start(command).wait()
+        process.send_signal(signal.SIGCONT)
+        assert status in (0, 1, 65), f'{command} ends with {status} beside {prefix} {slow}'
     process.wait()
-    assert status in (0, 1, 65), f'{fast} ends with {status} beside {prefix} {slow}'
     return state.si_code == os.CLD_STOPPED
 
 
@@ -147,6 +149,20 @@ def check_overtaken(shop, is_sold, slow, fast, chance):
         suspended += overtake(device, slow, prefix, fast)
         assert device.observe() in possible, (slow, prefix, fast, device.observe(), possible)
     assert suspended > len(prefixes) / 2, f'{slow} is rarely suspended'
+
+
+def check_overtaken_twice(shop):
+    fast = 'record returned @ reason=refunded', 'edit ^ public=low_income'
+    slow = 'edit ^ price=80'
+    expected = run_in_turn(shop, True, [*fast, slow])
+    for first in 2, 8:
+        for second in itertools.count(first + 1):
+            device = Device(shop, True)
+            prefix = signal_at(f'{first}..{second}+{second - first}', 'STOP')
+            is_suspended = overtake(device, slow, prefix, *fast)
+            assert device.observe() == expected, (prefix, device.observe(), expected)
+            if not is_suspended:
+                break
 
 
 def check_long_list(shop, chance):
@@ -203,6 +219,7 @@ def main():
             check_overtaken(shop, True, slow, 'edit ^ warranty_months=24', chance)
         for is_sold, commands in (True, SOLD), (False, IN_STOCK):
             check_overtaken(shop, is_sold, *chance.sample(commands, 2), chance)
+        check_overtaken_twice(shop)
         check_long_list(shop, chance)
         for commands in CORRECTIONS:
             check_killed(shop, commands)
