@@ -144,7 +144,7 @@ static int indicators_csv(struct context *c, const struct indicator_table *a)
 	      "unit,group", c->out);
 	for (unsigned i = 0; a->asked.dimension_count > 1 && i < a->asked.dimension_count; i++)
 		fprintf(c->out, ",%s", a->asked.dimension[i]->word);
-	fputs(",status,unattributed\r\n", c->out);
+	fputs(",status,unattributed,at_most\r\n", c->out);
 	for (unsigned i = 0; i < a->count; i++) {
 		const struct shown *s = &a->shown[i];
 		under[0] = '\0';
@@ -157,8 +157,8 @@ static int indicators_csv(struct context *c, const struct indicator_table *a)
 			unit_name(s->unit));
 		if (a->asked.dimension_count > 0)
 			csv_groups(c, &a->asked, s->group);
-		fprintf(c->out, ",%s,%llu\r\n", figure_status_name(s->status),
-			(unsigned long long)s->unattributed);
+		fprintf(c->out, ",%s,%llu,%s\r\n", figure_status_name(s->status),
+			(unsigned long long)s->unattributed, shown_at_most(s, value));
 	}
 	return 0;
 }
@@ -377,9 +377,11 @@ const struct verb verb_indicators = {
 		"   \"groups\": {\"month\": string or null, ...} with --by, \"unit\",\n"
 		"   \"value\": string or null, \"numerator\": N, \"denominator\": N or null,\n"
 		"   \"status\": \"exact\", \"at_least\" or \"unknown\", \"unattributed\": N,\n"
+		"   \"at_most\": string, or null if the value has no upper end,\n"
 		"   \"percent\": string, for percentages}], \"computed\": time, \"entries\": N, \"missing\": N,\n"
 		" \"not_said_to_whom\": N devices missing from household indicators,\n"
 		" \"unattributed\": N hand-overs that no total covers yet, or null,\n"
+		" \"declared_by_authority\": N households that revoked members have not reported,\n"
 		" \"reporting\": N, \"known\": N, \"horizon\": [{\"log\", \"known\": N, \"held\": N}],\n"
 		" " COMPLETE_JSON "}",
 	.option = option, .paged = true, .run = run,

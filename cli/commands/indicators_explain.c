@@ -200,8 +200,6 @@ static void print_figure(struct context *c, const struct explained *e)
 		snprintf(text, sizeof text, *parts ? "%s = %s (%s)" : "%s = %s", label, value, parts);
 	fprintf(c->out, "%s  ", s->id);
 	said_print(c->out, "", text);
-	if (s->due_ms)
-		summary_print_due(c, s->due_ms);
 }
 
 /* Prints the indicators that count what this one leaves out, unless they are 0. */
@@ -284,15 +282,16 @@ static void explained_say(struct rows *r, const struct explained *e)
 static int print_json(struct context *c, const struct explained *e, struct rows *r, struct fault *f)
 {
 	const struct shown *s = &e->figure;
-	char value[NUMBER_TEXT];
+	char value[NUMBER_TEXT], most[NUMBER_TEXT];
 	return json_print(c->out, json_pack(
-		"{s:o, s:s, s:o, s:s, s:o, s:I, s:o, s:I, s:b, s:o, s:o}", "id", json_text(s->id),
+		"{s:o, s:s, s:o, s:s, s:o, s:I, s:o, s:I, s:b, s:o, s:o, s:o}", "id", json_text(s->id),
 		"status", figure_status_name(s->status),
 		"label", json_text(s->label), "unit", unit_name(s->unit),
 		"value", json_text(shown_plain(s, value)), "numerator", (json_int_t)(s->numerator - s->withdrawn),
 		"denominator", s->divided ? json_integer((json_int_t)s->denominator) : json_null(),
 		"found", (json_int_t)e->found, "complete", !count_unlisted(e) && e->found == e->count,
-		"member", json_text(e->member), "counted", rows_json(r)), f);
+		"member", json_text(e->member), "counted", rows_json(r),
+		"at_most", json_text(shown_at_most(s, most))), f);
 }
 
 static int explained_print(struct context *c, const struct arguments *a,

@@ -23,8 +23,8 @@ static void print_content(FILE *out, const Trac__EarlyReportReply *r)
 	wrap_format(
 		out, "%s\n",
 		_("Totals have no names. But the operator of a hub or of the authority can deduce "
-		  "one household's situation from a small total, from a total whose households "
-		  "are all alike, or from a correction."));
+		  "one household's situation, département and price from a small total, from a "
+		  "correction, or if its device differs from the others."));
 }
 
 static int confirm(struct context *c, const struct arguments *a, const Trac__EarlyReportReply *r,
@@ -125,9 +125,10 @@ const struct verb verb_indicators_send = {
 	.summary = N_("send this workshop's totals of households to the hubs now"),
 	.manual = N_(
 		"Hubs learn the situation of households from totals. By itself, a workshop sends\n"
-		"no total of fewer than ten hand-overs, so a small month or a correction waits\n"
-		"until January or longer. This command sends all that waits, for example before a\n"
-		"funder's deadline.\n\n"
+		"only totals of ten or more new hand-overs, so hubs know its numbers as ranges.\n"
+		"This command sends each month that is not exact in a total of its own, for\n"
+		"example before a funder's deadline. The setting monthly_totals does so on the\n"
+		"3rd of every month.\n\n"
 		"The operator of a hub can deduce a household's situation from a small total or\n"
 		"from a correction. The command says so, and asks before it sends such a total.\n"
 		"It then waits up to 15 seconds for the connected hubs to confirm.\n\n"

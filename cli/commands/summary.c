@@ -212,46 +212,14 @@ bool summary_is_unrecorded(const struct shown *row)
 
 /* --- why numbers are not exact --- */
 
-static bool is_yearly(Trac__GroupBy by)
-{
-	return by == TRAC__GROUP_BY__BY_TYPE || by == TRAC__GROUP_BY__BY_DONOR_TYPE
-	       || by == TRAC__GROUP_BY__BY_ORIGIN;
-}
-
-static bool awaits_yearly_report(const Trac__IndicatorRequest *q, const Trac__IndicatorReply *r)
-{
-	bool needs = q->origin || (q->has_by && is_yearly(q->by)), lacks = false;
-	for (size_t i = 0; i < q->n_then_by; i++)
-		needs |= is_yearly(q->then_by[i]);
-	for (size_t i = 0; i < r->n_unattributed; i++)
-		lacks |= r->unattributed[i] > 0;
-	return needs && lacks;
-}
-
-static void print_send_advice(struct context *c)
-{
-	wrap_format(
-		c->out, "%s\n",
-		_("A workshop sends no total of fewer than ten hand-overs, except with: trac indicators send"));
-}
-
-void summary_print_due(struct context *c, int64_t due_ms)
-{
-	char day[TIME_TEXT];
-	wrap_format(c->out, _("The missing totals can all be sent on %s at the earliest."),
-		    date_text(due_ms, 0, c->french, day));
-	fputc('\n', c->out);
-	print_send_advice(c);
-}
-
-/* The workshop that may lower I03 the most comes first. Awaited reports need no action. */
+/* The workshop that widens I03 the most comes first. */
 static int compare_gaps(const void *left, const void *right)
 {
 	const struct workshop_gaps *a = left, *b = right;
-	const uint64_t x[] = { a->overdue + a->unspecified + a->withdrawn, a->silent_days,
-			       a->is_incomplete, a->awaited };
-	const uint64_t y[] = { b->overdue + b->unspecified + b->withdrawn, b->silent_days,
-			       b->is_incomplete, b->awaited };
+	const uint64_t x[] = { a->width, a->overdue + a->unspecified + a->withdrawn, a->silent_days,
+			       a->is_incomplete };
+	const uint64_t y[] = { b->width, b->overdue + b->unspecified + b->withdrawn, b->silent_days,
+			       b->is_incomplete };
 	for (size_t i = 0; i < sizeof x / sizeof *x; i++) {
 		if (x[i] != y[i])
 			return x[i] < y[i] ? 1 : -1;
@@ -272,19 +240,31 @@ static bool lacks_households(const struct indicator_table *t)
 {
 	for (const struct shown *s = t->shown; s < t->shown + t->count; s++) {
 		const struct figure *g = s->status == FIGURE_EXACT ? NULL : figure_find(s->id);
-		if (g && (stated_only(g) || s->unattributed || s->withdrawn))
+		if (g && (stated_only(g) || s->unattributed || s->withdrawn || s->width))
 			return true;
 	}
 	return t->unattributed > 0; /* An answer from a hub omits the rows that may still grow. */
 }
 
-static void print_workshop(struct context *c, const Trac__Member *m, const char *reasons)
+static uint64_t count_explained(const struct workshop_gaps *w)
 {
+	return w->overdue + w->awaited + w->unspecified + w->withdrawn;
+}
+
+static void print_workshop(struct context *c, const struct workshop_gaps *w, const char *reasons)
+{
+	const Trac__Member *m = w->row->member;
 	struct buffer line = { .max = GAP_LINE_MAX };
+	char width[NUMBER_TEXT];
 	write_format(&line, "- %s", safe(m->title && *m->title ? m->title : m->name));
 	if (m->title && *m->title)
 		write_format(&line, " (%s)", safe(m->name));
+	if (w->width)
+		write_format(&line, _(" widens I03 by %s"),
+			     number_text(w->width, c->french, width));
 	write_format(&line, "%s%s", _(": "), reasons);
+	if (w->row->revoked)
+		write_format(&line, "%s", _("; it has left the network"));
 	wrap_print(c->out, text_end(&line), 0, 2);
 	buffer_clear(&line);
 }
@@ -296,6 +276,34 @@ static void write_reasons(const struct workshop_gaps *w, bool french, struct buf
 		    dngettext("trac", "%s recent hand-over waits for a total",
 			      "%s recent hand-overs wait for a total", w->awaited),
 		    french);
+	gaps_append(out, w->width > count_explained(w) ? w->width - count_explained(w) : 0,
+		    _("%s more, because a total also covers other months, or another workshop "
+		      "has handed the same device over"),
+		    french);
+}
+
+/* What the named workshops can do. */
+struct remedies {
+	bool completes, sends, declares;
+};
+
+static void print_remedies(struct context *c, struct remedies r)
+{
+	if (r.completes)
+		wrap_format(
+			c->out, "%s\n",
+			_("A workshop completes its hand-overs from this list: trac stock --step "
+			  "incomplete"));
+	if (r.sends)
+		wrap_format(
+			c->out, "%s\n",
+			_("A workshop makes its numbers exact once with trac indicators send, or "
+			  "every month with its setting monthly_totals."));
+	if (r.declares)
+		wrap_format(
+			c->out, "%s\n",
+			_("For a workshop that has left, the authority can record a number from "
+			  "paper: trac indicators declare MEMBER YEAR HOUSEHOLDS"));
 }
 
 static void print_workshops(struct context *c, const struct indicator_table *t,
@@ -303,10 +311,10 @@ static void print_workshops(struct context *c, const struct indicator_table *t,
 {
 	const bool has_households = lacks_households(t);
 	struct buffer reasons = { .max = GAP_LINE_MAX };
+	struct remedies remedies = { 0 };
 	unsigned count = 0;
-	bool is_incomplete = false, is_awaited = false;
 	for (struct workshop_gaps *w = list->at; !has_households && w < list->at + list->count; w++)
-		w->overdue = w->awaited = w->unspecified = w->withdrawn = 0;
+		w->width = w->overdue = w->awaited = w->unspecified = w->withdrawn = 0;
 	qsort(list->at, list->count, sizeof *list->at, compare_gaps);
 	for (const struct workshop_gaps *w = list->at; w < list->at + list->count; w++) {
 		if (!w->row->member || !is_selected(&t->message, w->row->member))
@@ -318,24 +326,29 @@ static void print_workshops(struct context *c, const struct indicator_table *t,
 		if (count++ == 0)
 			wrap_format(c->out, "\n%s\n", _("Data of these workshops is missing:"));
 		if (count <= WORKSHOPS_NAMED_MAX)
-			print_workshop(c, w->row->member, text_end(&reasons));
-		is_incomplete |= w->unspecified > 0;
-		is_awaited |= w->overdue || w->awaited || w->withdrawn;
+			print_workshop(c, w, text_end(&reasons));
+		remedies.completes |= !w->row->revoked && w->unspecified;
+		remedies.sends |= !w->row->revoked && list->has_reports
+				  && (w->width || count_explained(w));
+		remedies.declares |= w->row->revoked && w->overdue + w->awaited;
 	}
 	if (count > WORKSHOPS_NAMED_MAX)
 		wrap_format(c->out,
 			    _("- and %u more: select a region, or run trac workshops all\n"),
 			    count - WORKSHOPS_NAMED_MAX);
 	buffer_clear(&reasons);
-	if (t->message.has_at) /* Later totals do not change a snapshot. */
-		return;
-	if (is_incomplete)
-		wrap_format(
-			c->out, "%s\n",
-			_("To get missing totals, ask the workshop to complete what trac stock --step "
-			  "incomplete lists, and then to run trac indicators send."));
-	else if (is_awaited)
-		print_send_advice(c);
+	if (!t->message.has_at) /* Later totals do not change a snapshot. */
+		print_remedies(c, remedies);
+}
+
+static bool has_unexplained_range(const struct indicator_table *t, const struct gap_list *list)
+{
+	bool has_range = false;
+	for (unsigned i = 0; i < t->count; i++)
+		has_range |= t->shown[i].width > 0;
+	for (unsigned i = 0; i < list->count; i++)
+		has_range &= !list->at[i].width;
+	return has_range && list->has_reports;
 }
 
 /* Prints the reasons that belong to no workshop's line. */
@@ -361,20 +374,28 @@ static void print_other_reasons(struct context *c, const struct indicator_table 
 		wrap_format(c->out, "\n%s\n",
 			    _("Only hubs know the households of all workshops. For those of this "
 			      "workshop, add --member and its name."));
-	else if (awaits_yearly_report(&t->message, r))
-		wrap_format(c->out, "\n%s\n",
-			    _("Workshops report households by type of device, type of donor and "
-			      "origin only for whole years, on 3 January."));
+	else if (has_unexplained_range(t, list))
+		wrap_format(
+			c->out, "\n%s\n",
+			_("Totals do not tell which device went to which household. A number that "
+			  "depends on the devices' types, origins, wipes or tests is thus a range."));
 }
 
 void summary_print_gaps(struct context *c, const struct indicator_table *table)
 {
 	struct gap_list list;
+	char text[NUMBER_TEXT];
 	struct fault ignored; /* The numbers are printed already, so a busy hub is no failure. */
 	bool is_complete = !table->missing && !table->unattributed && !table->reply->any_silent
 			   && !table->reply->large;
 	for (unsigned i = 0; i < table->count; i++)
 		is_complete &= table->shown[i].status == FIGURE_EXACT;
+	if (table->reply->declared)
+		wrap_format(
+			c->out,
+			_("\nLow-income households declared by the authority, for workshops that "
+			  "have left: %s\n"),
+			number_text(table->reply->declared, c->french, text));
 	if (is_complete)
 		return;
 	if (gaps_query(table->request.home, &table->message, &list, &ignored) == 0) {

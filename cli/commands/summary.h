@@ -16,7 +16,5 @@ const char *summary_left_out_of(const char *id);
 bool summary_is_unrecorded(const struct shown *row);
 /* Prints one line for each workshop that makes a number of the table inexact. */
 void summary_print_gaps(struct context *c, const struct indicator_table *table);
-/* Prints the day on which the monthly reports are due, and how to get them sooner. */
-void summary_print_due(struct context *c, int64_t due_ms);
 
 #endif

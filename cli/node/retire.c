@@ -195,11 +195,13 @@ static int check_answer(const char *name, const Trac__RetireReply *r, struct fau
 			name);
 	if (r->unreported == 0)
 		return 0;
-	return fault_set(f, FAULT_REFUSED,
-			 "%s is not revoked: it cannot report the households of %" PRIu64
-			 " hand-overs, probably because a restore has lost their details. To "
-			 "revoke it without those households, add --from %" PRIu64,
-			 name, r->unreported, r->size);
+	return fault_set(
+		f, FAULT_REFUSED,
+		"%s is not revoked: no total has the households of %" PRIu64
+		" hand-overs, because they were edited, or a restore has lost their "
+		"details. Run trac indicators send there first. To revoke it without those "
+		"households, add --from %" PRIu64,
+		name, r->unreported, r->size);
 }
 
 static int check_silence(struct context *c, const char *name, const Trac__RetireReply *r,

@@ -311,9 +311,9 @@ static void say_totals(struct context *c, const Trac__StatusReply *s)
 	if (s->awaiting_total)
 		say_say(c,
 			dngettext("trac",
-				  "%s hand-over waits for a total of at least ten, so hubs do not "
+				  "%s hand-over waits for a total, so hubs do not "
 				  "count its household yet. See trac help indicators send.",
-				  "%s hand-overs wait for a total of at least ten, so hubs do not "
+				  "%s hand-overs wait for a total, so hubs do not "
 				  "count their households yet. See trac help indicators send.",
 				  s->awaiting_total),
 			number_text(s->awaiting_total, c->french, number));

@@ -15,11 +15,10 @@
 
 /* The figures that are asked for, and what is made of them. */
 enum number {
-	COLLECTED, MADE, ERASED, TESTED, GIVEN, LEFT, OUT_DATA, OUT_FAILED, TO_WHOM, IN_NEED,
-	UNDECLARED, NUMBERS
+	COLLECTED, MADE, ERASED, TESTED, GIVEN, LEFT, OUT_DATA, OUT_FAILED, UNDECLARED, NUMBERS
 };
 static const char *const asked_id[NUMBERS] = {
-	"I01", "I02", "I02e", "I02f", "I03t", "I03d", "I02xd", "I02xf", "I03xp", "I03", "I03xr",
+	"I01", "I02", "I02e", "I02f", "I03t", "I03d", "I02xd", "I02xf", "I03xr",
 };
 
 struct workshop {
@@ -62,7 +61,7 @@ static void workshops_take(struct workshops *w, const struct gap_list *gaps, con
 		const Trac__MemberRow *row = r->member[i];
 		const Trac__Member *m = row->member;
 		struct workshop *at = &w->at[w->count];
-		if (!m || row->revoked || m->role != TRAC__ROLE__WORKSHOP)
+		if (!m || m->role != TRAC__ROLE__WORKSHOP)
 			continue;
 		commune_department(m->commune ? m->commune : "", at->department);
 		at->row = row;
@@ -88,7 +87,7 @@ static void figure_take(const struct workshops *w, const struct shown *one)
 	struct workshop *at = workshop_find(w, one->group);
 	for (unsigned i = 0; at && i < NUMBERS; i++) {
 		if (!strcmp(one->id, asked_id[i]))
-			at->number[i] = one->numerator;
+			at->number[i] = one->numerator - one->withdrawn;
 	}
 }
 
@@ -112,6 +111,18 @@ static int numbers_ask(const char *home, const struct workshops *w, Trac__Indica
 	}
 	unpack_free(r);
 	return r ? 0 : -1;
+}
+
+/* A workshop that has left stays in the list for the periods in which it worked. */
+static void drop_idle_closed(struct workshops *w)
+{
+	unsigned count = 0;
+	for (unsigned i = 0; i < w->count; i++) {
+		const uint64_t *n = w->at[i].number;
+		if (!w->at[i].row->revoked || n[COLLECTED] || n[MADE] || n[GIVEN] || n[LEFT])
+			w->at[count++] = w->at[i];
+	}
+	w->count = count;
 }
 
 /* What is ready to be given, by type of device. */
@@ -160,6 +171,8 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 		write_format(out, "%s", _("it has recorded nothing"));
 		return;
 	}
+	if (w->row->revoked)
+		write_format(out, "%s", _("it has left the network"));
 	gaps_write(w->gaps, french, out);
 	gaps_append(out, n[UNDECLARED], dngettext("trac",
 		"%s device given to a low-income household is not counted in I03 "
@@ -176,11 +189,6 @@ static void lacks_write(const struct workshop *w, bool french, struct buffer *ou
 		"(a disk still held data, or they later failed a test or audit)", excluded), french);
 	gaps_append(out, n[LEFT], dngettext("trac", "%s device handed over to a user without a proved erasure",
 		"%s devices handed over to users without a proved erasure", n[LEFT]), french);
-	/* devices came back since it stated them, or it says what is not true */
-	const uint64_t reported = n[IN_NEED] + n[TO_WHOM];
-	gaps_append(out, reported > n[GIVEN] ? reported - n[GIVEN] : 0,
-	     _("the reported number of recipient households is %s higher than the number of "
-	       "devices handed over"), french);
 }
 
 /* The same as a text, which stays until the next call. */
@@ -247,6 +255,7 @@ static void write_rows(struct rows *r, const struct workshops *w)
 			continue;
 		row_json(r, "stock", at->stock ? json_incref(at->stock) : json_object());
 		row_json(r, "overdue", json_integer((json_int_t)at->gaps->overdue));
+		row_json(r, "closed", json_boolean(at->row->revoked));
 		row_json(r, "left_with_data", json_integer((json_int_t)at->number[LEFT]));
 	}
 	buffer_clear(&room);
@@ -285,8 +294,10 @@ int workshops_list(const struct workshops_request *q, struct rows *rows, struct 
 	if (!q->region)
 		region = region_here(q->home, gaps.members->members);
 	workshops_take(&w, &gaps, region);
-	if (numbers_ask(q->home, &w, period, f) < 0
-	    || (rows->as != ROWS_TEXT && stock_ask(q->home, &w, f) < 0))
+	if (numbers_ask(q->home, &w, period, f) < 0)
+		goto out;
+	drop_idle_closed(&w);
+	if (rows->as != ROWS_TEXT && stock_ask(q->home, &w, f) < 0)
 		goto out;
 	write_rows(rows, &w);
 	if (q->missing)

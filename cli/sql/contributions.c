@@ -63,19 +63,17 @@ static void write_row(struct comparing *w, struct position device, struct positi
 	copy_end(to);
 }
 
-/* A monthly report also corrects counts that a hub derives from the events, such as the hand-overs
- * without a target group. Its rows can be negative. It never changes the number of hand-overs. */
+/* The log counts each private hand-over as incomplete, or as without a district. A total subtracts
+ * those that are not. */
 static void write_correction(struct comparing *w, struct position device, struct position at,
 			     const struct contribution *c)
 {
 	char text[NUMBER_TEXT];
-	const enum measure measure = stated_measure[c->detail];
-	snprintf(text, sizeof text, "%lld", (long long)c->number);
-	for (const struct figure *g = figures; g->id && measure != MEASURE_DISTRIBUTED; g++) {
-		if (g->numerator == measure && !g->denominator && g->unit == UNIT_COUNT
-		    && is_sum(g))
-			write_row(w, device, at, c, g->id, text);
-	}
+	snprintf(text, sizeof text, "%lld", -(long long)c->number);
+	if (c->detail == SUM_COMPLETE)
+		write_row(w, device, at, c, "I03xp", text);
+	if (c->detail == SUM_PRIORITY_KNOWN)
+		write_row(w, device, at, c, "I03qu", text);
 }
 
 static void write_contribution(void *ctx, struct position device, struct position at,
@@ -89,7 +87,7 @@ static void write_contribution(void *ctx, struct position device, struct positio
 		snprintf(text, sizeof text, "%u", (unsigned)c->detail);
 		write_row(w, device, at, c, "I13", text);
 	}
-	if (c->counter == COUNT_STATED && c->detail < STATED_SEEN)
+	if (c->counter == COUNT_TOTAL || c->counter == COUNT_POOLED)
 		write_correction(w, device, at, c);
 	for (const struct figure *g = figures; g->id; g++) {
 		if (g->denominator || !figure_counts(g, c, w->batch->today, &value) || !is_sum(g))

@@ -150,7 +150,8 @@ static int schema_make(PGconn *to, struct fault *f)
 				   "'pg_namespace'), '')", f);
 	const char *const layout = r ? PQgetvalue(r, 0, 0) : "";
 	const bool is_ours = !strncmp(layout, "tracd layout ", 13);
-	const bool is_now = !strcmp(layout, "tracd layout " SQL_LAYOUT);
+	const char *const in_schema = is_ours ? strstr(sql_schema, layout) : NULL;
+	const bool is_now = in_schema && in_schema[strlen(layout)] == '\'';
 	PQclear(r);
 	if (!r || is_now)
 		return r ? 0 : -1;

@@ -49,7 +49,7 @@ static uint64_t group_hash(const struct evaluation *e, unsigned group)
 			continue;
 		const uint64_t part[] = { (uint64_t)(g - figures) << 8 | row.value.status,
 					  row.numerator, row.denominator, row.value.number,
-					  row.value.unattributed };
+					  row.value.unattributed, row.value.at_most };
 		for (size_t i = 0; i < sizeof part / sizeof *part; i++)
 			hash = hash_number(hash ^ part[i]);
 	}
@@ -84,6 +84,7 @@ static void write_group(struct batch *b, const struct grouping *how, const struc
 			copy_text(to, NULL);
 		copy_text(to, figure_status_name(row.value.status));
 		copy_number(to, row.value.unattributed);
+		copy_text(to, *shown_at_most(&shown, text) ? text : NULL);
 		copy_end(to);
 	}
 }

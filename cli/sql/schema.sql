@@ -3,7 +3,7 @@
 -- tracd_data names another layout, the tables are made and filled anew. The views stay, since analysts
 -- build theirs on them: a new layout may add columns at their end, and changes none.
 create schema tracd_data;
-comment on schema tracd_data is 'tracd layout 4';
+comment on schema tracd_data is 'tracd layout 5';
 comment on schema tracd is 'Devices refurbished by the network: begin with the view figures';
 set local search_path = tracd_data;
 
@@ -37,7 +37,8 @@ alter table contribution alter party set statistics 0;
 -- finished values, also of medians and shares; "by" is as in trac indicators --by
 create table figure (by text not null, period text not null, place text not null, id text not null,
 	value numeric, numerator numeric not null, denominator numeric,
-	status text not null, unattributed bigint not null, primary key (by, period, place, id));
+	status text not null, unattributed bigint not null, at_most numeric,
+	primary key (by, period, place, id));
 create table indicator (number int not null, id text primary key, label text not null,
 	label_fr text not null, unit text not null, formula text not null, formula_fr text not null);
 create table workshop (member text primary key, title text not null, siret text not null,
@@ -50,35 +51,35 @@ insert into copied default values;
 set local search_path = tracd, tracd_data;
 create or replace view figures as
 	select id, label, unit, value, numerator, denominator, label_fr,
-		status, unattributed
+		status, unattributed, at_most
 	from figure join indicator using (id) where by = '' order by number;
 create or replace view figures_by_year as
 	select period as year, id, label, unit, value, numerator, denominator, label_fr,
-		status, unattributed
+		status, unattributed, at_most
 	from figure join indicator using (id) where by = 'year';
 create or replace view figures_by_month as
 	select period as month, id, label, unit, value, numerator, denominator, label_fr,
-		to_date(period, 'YYYY-MM') as first_day, status, unattributed
+		to_date(period, 'YYYY-MM') as first_day, status, unattributed, at_most
 	from figure join indicator using (id) where by = 'month';
 create or replace view figures_by_department as
 	select place as department, id, label, unit, value, numerator, denominator, label_fr,
-		status, unattributed
+		status, unattributed, at_most
 	from figure join indicator using (id) where by = 'department';
 create or replace view figures_by_year_region as
 	select period as year, place as region, id, label, unit, value, numerator, denominator, label_fr,
-		status, unattributed
+		status, unattributed, at_most
 	from figure join indicator using (id) where by = 'year,region';
 create or replace view figures_by_year_department as
 	select period as year, place as department, id, label, unit, value, numerator, denominator, label_fr,
-		status, unattributed
+		status, unattributed, at_most
 	from figure join indicator using (id) where by = 'year,department';
 create or replace view figures_by_year_member as
 	select period as year, place as member, id, label, unit, value, numerator, denominator, label_fr,
-		status, unattributed
+		status, unattributed, at_most
 	from figure join indicator using (id) where by = 'year,member';
 create or replace view figures_by_month_department as
 	select period as month, place as department, id, label, unit, value, numerator, denominator, label_fr,
-		to_date(period, 'YYYY-MM') as first_day, status, unattributed
+		to_date(period, 'YYYY-MM') as first_day, status, unattributed, at_most
 	from figure join indicator using (id) where by = 'month,department';
 create or replace view indicators as
 	select id, label, label_fr, unit, formula, formula_fr from indicator order by number;
@@ -134,6 +135,7 @@ begin
 			when 'id' then 'Short name of the figure: the view indicators says what it means'
 			when 'value' then 'In the unit of the figure; null: nothing to divide by, or not yet known'
 			when 'status' then 'exact; at_least: the value is a lower bound; unknown: not yet known'
+			when 'at_most' then 'The upper end of the range that value begins; null: it has none'
 			when 'unattributed' then 'Hand-overs that the value may lack until their workshops report'
 			when 'numerator' then 'In devices, grams, cents, minutes or days'
 			when 'denominator' then 'Of a share or mean; null: the figure has none'

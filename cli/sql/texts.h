@@ -4,8 +4,6 @@
 
 extern const char sql_schema[], sql_session[], sql_clear[], sql_figures[];
 
-/* The layout that schema.sql makes. */
-#define SQL_LAYOUT "4"
 /* A second tracd-sql waits here until the first has committed, and goes on from there. */
 #define SQL_LOCK "select pg_advisory_xact_lock(hashtext('tracd'))"
 

@@ -18,7 +18,7 @@ int early_report_write(struct indicators *self, struct fault *f)
 		return -1;
 	ledger_settle(self->ledger);
 	if (!self->round && totals_are_needed(self) && self->early.sent_size != self->own->size)
-		totals_begin_round(self, ROUND_SEND);
+		totals_begin_round(self, ROUND_RETIRE);
 	if (self->round || !self->early.failure.code)
 		return self->round != NULL;
 	*f = self->early.failure;
@@ -110,6 +110,18 @@ static int begin_work(struct indicators *self, const Trac__EarlyReportRequest *q
 	return 0;
 }
 
+static void answer_declaration(struct indicators *self, const Trac__Declaration *q,
+			       struct buffer *b)
+{
+	Trac__EarlyReportReply r = TRAC__EARLY_REPORT_REPLY__INIT;
+	struct fault f;
+	r.has_households = true;
+	if (check_state(self, &f) < 0 || declaration_record(self, q, &r.households, &f) < 0)
+		reply_refusal(&f, b);
+	else
+		reply_body(TRAC__REPLY__BODY_EARLY_REPORT, &r, b);
+}
+
 void indicators_answer_early_report(struct indicators *self, const Trac__Request *request,
 				    struct buffer *b)
 {
@@ -118,6 +130,10 @@ void indicators_answer_early_report(struct indicators *self, const Trac__Request
 	Trac__EarlyReportReply r = TRAC__EARLY_REPORT_REPLY__INIT;
 	char *hub[HUBS_ASKED];
 	struct fault f;
+	if (q->declare) {
+		answer_declaration(self, q->declare, b);
+		return;
+	}
 	if (check_role(self, &f) < 0 || check_state(self, &f) < 0
 	    || ((q->preview || q->send) && begin_work(self, q, &f) < 0)) {
 		reply_refusal(&f, b);

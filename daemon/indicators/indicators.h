@@ -6,8 +6,8 @@
  *
  * Invariants:
  * - Households leave a workshop only as totals, which only hubs can decrypt.
- * - Except on request, a total adds or changes at least ten hand-overs (totals_plan.h).
- * - A number that may be incomplete is marked as a lower bound, and is never shown as exact.
+ * - Except on request, a total has ten hand-overs that no other one has (totals_plan.h).
+ * - A number that may be incomplete is a range or a lower bound, and is never shown as exact.
  *
  * Threads: only the event loop may call these functions.
  */

@@ -21,7 +21,7 @@ struct early_report {
 	unsigned corrected;  /* months whose earlier total is replaced */
 	bool has_news, is_few;
 	struct fault failure;
-	uint64_t sent_size; /* of this node's log, after the last ROUND_SEND */
+	uint64_t sent_size; /* of this node's log, after the last round on request */
 	int64_t sent_ms;    /* when such a round last recorded a total, or 0 */
 	/* The hubs that, when last asked, held the first `size` entries of this node's log. */
 	uint64_t size;
@@ -166,34 +166,88 @@ bool own_counters_are_outdated(struct indicators *self);
 int own_counters_retain(struct indicators *self, struct txn *t, struct position at,
 			const struct recipient *row, struct fault *f);
 /* Adds the sums of the deleted rows of a month to a total. */
-int own_counters_add_retained(struct indicators *self, int month, struct stated *sums,
+int own_counters_add_retained(struct indicators *self, int month, struct total *sums,
 			      struct fault *f);
-/* Finds the first month with such totals, or UINT_MAX. */
-int own_counters_first_retained(struct indicators *self, unsigned *month, struct fault *f);
 
 /* --- sent_totals.c --- */
 
-/* A year of this node: what its log has, what was sent, and the sums that are being counted. */
-struct year_totals {
-	unsigned year;
-	struct hash readers;
-	struct backlog log;
-	struct plan_year plan;
-	uint64_t rank[12]; /* the sent_rank() of each month's total, or 0 */
-	struct stated sums[12], breakdown;
+/* The totals of this node that are in force. Begin with zeros. */
+struct sent_totals {
+	unsigned count, room;
+	Trac__Event **event; /* owned; each has a value in HandOvers.until */
+	unsigned next;       /* the number of the next total */
 };
 
 /* Hashes the keys of the members that read new totals. */
 void sent_hash_readers(const struct indicators *self, struct hash *out);
-/* Returns the entry_rank() of an entry of this node. */
+/* Returns the entry_rank() of an entry of this node, or a larger one. */
 uint64_t sent_rank(const struct indicators *self, struct position at);
 /* Returns true if a recipient of that month without a département counts in the workshop's. */
 bool sent_assumes_department(struct indicators *self, struct txn *t, unsigned month);
-/* Fills all but the sums, and estimates the numbers that need them. */
-void sent_read_year(struct indicators *self, struct txn *t, unsigned year, struct year_totals *y);
-void year_totals_clear(struct year_totals *y);
-int sent_write(struct indicators *self, const struct year_totals *y, const struct totals_plan *plan,
-	       struct fault *f);
+/* Reads the totals. Those of earlier releases are found only in the years of these months. */
+void sent_read(struct indicators *self, struct txn *t, unsigned first_month, unsigned last_month,
+	       struct sent_totals *out);
+void sent_clear(struct sent_totals *s);
+/* Returns true if a hub cannot read that total. */
+bool sent_lacks_readers(const struct indicators *self, const Trac__HandOvers *total);
+
+/* Entries that are recorded in one commit. Begin with sending_begin(). */
+struct sending {
+	struct indicators *indicators;
+	unsigned number; /* of the next total */
+	unsigned count;
+	struct buffer entries; /* as spans */
+};
+
+struct sending sending_begin(struct indicators *self, const struct sent_totals *sent);
+/* `header` has all fields of the total except its sums, its readers and its encryption. */
+int sending_add_total(struct sending *s, Trac__HandOvers header, struct total *sums,
+		      struct fault *f);
+int sending_withdraw(struct sending *s, const Trac__Event *total, struct fault *f);
+/* Replaces a total with the same one for the present hubs. Returns 0 also if it is not readable. */
+int sending_repeat(struct sending *s, const Trac__Event *total, struct fault *f);
+/* Records the entries unless rc is -1, and frees them. */
+int sending_end(struct sending *s, int rc, struct fault *f);
+
+/* --- due_totals.c --- */
+
+/* The hand-overs of one month and département that no earlier total has had. */
+struct news {
+	uint64_t standing, changes; /* also of those whose details are lost */
+	uint64_t countable, ranks;
+};
+
+/* What this node's log has of each month, and the sums that are being counted for new totals. */
+struct due_totals {
+	unsigned first_month;
+	uint64_t until; /* Later entries wait for the next totals. */
+	struct backlog log;
+	struct news *news; /* for each item of the log */
+	struct sent_totals sent;
+	struct totals_plan plan;
+	struct total *sums; /* for each month of the plan */
+	uint64_t *since;    /* the same; the rank from which its hand-overs are counted */
+};
+
+/* Reads only the log and the totals in force. The log then has the counts that a hub has. */
+void due_read_log(struct indicators *self, struct txn *t, struct due_totals *d);
+/* Chooses the months up to `last_due` that are to be counted. Set plan.has_consent and plan.is_last
+ * first, and call due_clear() also after a failure. */
+int due_begin(struct indicators *self, struct txn *t, unsigned last_due, struct due_totals *d,
+	      struct fault *f);
+bool due_needs(const struct due_totals *d, const struct recipient *row);
+void due_count(struct indicators *self, struct txn *t, const struct figures_rules *rules,
+	       struct due_totals *d, const struct recipient *row);
+/* Decides which of the counted months are sent. */
+void due_assign(struct indicators *self, struct due_totals *d, struct early_report *out);
+int due_send(struct indicators *self, struct due_totals *d, struct fault *f);
+void due_clear(struct due_totals *d);
+
+/* --- declaration.c --- */
+
+/* Records the authority's number for a revoked member. Sets how many hand-overs it covers. */
+int declaration_record(struct indicators *self, const Trac__Declaration *q, uint64_t *hand_overs,
+		       struct fault *f);
 
 /* --- totals.c --- */
 
@@ -202,14 +256,15 @@ bool totals_are_needed(const struct indicators *self);
 
 enum round_kind {
 	ROUND_DUE,     /* sends the totals that are due, and deletes old recipients */
-	ROUND_SEND,    /* sends all that waits */
+	ROUND_SEND,    /* makes every month exact, with the workshop's consent */
 	ROUND_PREVIEW, /* only counts what ROUND_SEND would send */
+	ROUND_RETIRE,  /* sends the hand-overs that no total has had, however few they are */
 };
 /* No other round may be running. */
 void totals_begin_round(struct indicators *self, enum round_kind kind);
 /* Begins a round if one is due. The work continues while the loop is idle. */
 void totals_send_due(struct indicators *self);
-/* Counts the current year of the round again, because entries may move. */
+/* Counts the months of the round again, because entries may move. */
 void totals_restart(struct indicators *self);
 void totals_cancel(struct indicators *self);
 

@@ -428,7 +428,7 @@ int own_counters_retain(struct indicators *self, struct txn *t, struct position 
 	return rc;
 }
 
-int own_counters_add_retained(struct indicators *self, int month, struct stated *sums,
+int own_counters_add_retained(struct indicators *self, int month, struct total *sums,
 			      struct fault *f)
 {
 	struct counting c = { .indicators = self, .db = privatedb_read(self->privatedb, f) };
@@ -436,16 +436,10 @@ int own_counters_add_retained(struct indicators *self, int month, struct stated 
 	const int rc = c.db ? add_saved(&c, COUNTER_FORGOTTEN, month, month, 1, f) : -1;
 	for (unsigned i = 0; rc == 0 && i < c.difference.count; i++) {
 		if (change_read(&c.difference.change[i], &cell))
-			stated_add(sums, &cell, c.difference.change[i].sign);
+			total_add_retained(sums, &cell, c.difference.change[i].sign);
 	}
 	tally_clear(&c.difference);
 	return rc;
-}
-
-int own_counters_first_retained(struct indicators *self, unsigned *month, struct fault *f)
-{
-	struct private_db *db = privatedb_read(self->privatedb, f);
-	return db ? counter_forgotten_first(db, month, f) : -1;
 }
 
 /* --- answering --- */

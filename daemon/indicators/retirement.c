@@ -133,8 +133,8 @@ static int describe(struct indicators *self, const struct member *m, Trac__Retir
 	if (log_find(t, m->origin))
 		log_state(t, log_find(t, m->origin), &log);
 	struct backlog backlog = { 0 };
-	coverage_read_member(t, m->name, 0, 0, &backlog);
-	out->unreported = backlog_select(&backlog, &(struct backlog_scope){ 0 }).unattributed;
+	coverage_read_member(t, m->name, COVERAGE_DESTINATION, &backlog);
+	out->unreported = backlog_select(&backlog, &(struct backlog_scope){ 0 }).countable;
 	backlog_clear(&backlog);
 	txn_abort(t);
 	out->has_unreported = out->has_size = out->has_absent = out->has_answered =

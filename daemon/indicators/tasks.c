@@ -35,6 +35,7 @@ static size_t list_rows(const struct evaluation *e, Trac__Figure *room, Trac__In
 				r->status[n] = row.value.status;
 				r->unattributed[n] = capped(row.value.unattributed);
 				r->withdrawn[n] = capped(row.numerator - row.value.number);
+				r->at_most[n] = row.value.at_most;
 			}
 			n++;
 		}
@@ -57,7 +58,9 @@ static int add_rows(const struct evaluation *e, struct arena *memory, Trac__Indi
 	r->status = arena_alloc(memory, (3 * count + 1) * sizeof *r->status);
 	r->unattributed = r->status + count;
 	r->withdrawn = r->unattributed + count;
-	r->n_figure = r->n_status = r->n_unattributed = r->n_withdrawn = list_rows(e, room, r);
+	r->at_most = arena_alloc(memory, (count + 1) * sizeof *r->at_most);
+	r->n_figure = r->n_status = r->n_unattributed = r->n_withdrawn = r->n_at_most =
+		list_rows(e, room, r);
 	return 0;
 }
 
@@ -99,11 +102,13 @@ static int write_reply(struct indicator_task *task, struct ledger *ledger)
 		rc = buffer_check(&backlog, FAULT_WORDS("the answer"), f);
 	if (rc == 0)
 		add_logs(task, ledger, memory, &r);
-	r.has_reports_due_ms = e.due_ms > 0 && !task->snapshot;
-	r.reports_due_ms = e.due_ms;
+	r.has_all_withdrawn = e.open.withdrawn > 0;
+	r.all_withdrawn = e.open.withdrawn;
+	r.has_declared = e.declared > 0;
+	r.declared = e.declared;
 	r.has_all_unattributed = r.has_any_silent = r.has_rules = r.has_computed_ms = true;
 	r.has_reporting = r.has_known = r.has_is_workshop = r.has_threshold = true;
-	r.all_unattributed = e.open.unattributed;
+	r.all_unattributed = e.open.countable;
 	r.any_silent = e.open.is_silent;
 	r.rules = FOLD_RULES;
 	r.computed_ms = task->source.now_ms;

@@ -1,10 +1,9 @@
 /*
  * Counts this node's households for the hubs, on the 3rd of each month or on request.
  *
- * A round examines each year. If proto/counting/totals_plan.h may want a total of it, the round
- * counts the months concerned, in short steps while the loop is idle, and records the totals. It
- * then deletes the recipients that have expired or were forgotten, whose sums remain
- * (own_counters.c). Nothing is sent or deleted unless the clock is trusted.
+ * A round counts the months that may need a total (due_totals.c), in short steps while the loop is
+ * idle, and records the totals. It then deletes the recipients that have expired or were forgotten,
+ * whose sums remain (own_counters.c). Nothing is sent or deleted unless the clock is trusted.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -15,15 +14,12 @@
 #include "proto/base/keyed_hash.h"
 #include "proto/calendar/civil.h"
 #include "proto/calendar/month.h"
-#include "proto/wire/unpack.h"
-#include "store/log/emptied.h"
 #include "store/log/entries.h"
 #include "store/private/facts.h"
 
 #define STEP_MS 8
 /* Listing so many rows takes about a millisecond. */
 #define LIST_ROWS 1024
-#define ALL_MONTHS 0xfffu
 
 struct round {
 	struct job next_step;
@@ -31,19 +27,24 @@ struct round {
 	enum round_kind kind;
 	int64_t occasion; /* see read_occasion() */
 	unsigned last_due;
-	enum phase { PHASE_LIST, PHASE_PLAN, PHASE_COUNT, PHASE_SWEEP, PHASE_END } phase;
+	enum phase { PHASE_PLAN, PHASE_COUNT, PHASE_SWEEP, PHASE_END } phase;
 	struct recipient_list list;
 	unsigned next;         /* in the list */
 	struct hashtable seen; /* ids, because the list has a replaced row twice */
-	unsigned year;
-	struct year_totals totals;
-	unsigned months; /* the mask of those that are being counted */
+	struct due_totals totals;
 };
 
 bool totals_are_needed(const struct indicators *self)
 {
 	return recipients_private_since_ms(self->privatedb) && !own_counters_is_only_member(self)
 	       && registry_size(self->registry) > 0;
+}
+
+/* The authority repeats its declarations for a new hub. */
+static bool may_have_totals(const struct indicators *self)
+{
+	return totals_are_needed(self)
+	       || (keys_member_signer(self->keys) && !own_counters_is_only_member(self));
 }
 
 unsigned indicators_last_due_month(void)
@@ -63,59 +64,7 @@ static void begin_phase(struct round *r, enum phase phase)
 	r->phase = phase;
 }
 
-/* --- counting a hand-over --- */
-
-struct hand_over_count {
-	struct year_totals *totals;
-	unsigned month; /* 0 to 11 */
-	bool is_valid, is_renewed;
-};
-
-static void take_difference(void *ctx, const struct contribution *c, int sign)
-{
-	struct hand_over_count *h = ctx;
-	if (c->counter == COUNT_COVERAGE && c->detail == COVERAGE_CHANGED) {
-		h->is_renewed |= c->amount >= h->totals->rank[h->month];
-		return;
-	}
-	h->is_valid |= c->counter == COUNT_COVERAGE;
-	stated_add(&h->totals->sums[h->month], c, sign);
-	stated_add(&h->totals->breakdown, c, sign);
-}
-
-static bool is_retained(struct indicators *self, const struct recipient *one)
-{
-	struct fault ignored; /* Counting the row reports the error. */
-	Trac__Recipient *row = recipients_open(self->privatedb, one->id, &ignored);
-	const bool is = row && row->retained;
-	unpack_free(row);
-	return is;
-}
-
-/* Returns the first entry that lacked the household: the event, or the copy that moved it. */
-static struct position private_since(struct txn *t, struct position at, const Trac__Event *e)
-{
-	return (struct position){ at.log,
-				  e->has_moved ? e->moved : emptied_place(t, at.log, at.index) };
-}
-
-static void count_row(struct indicators *self, struct txn *t, struct round *r,
-		      const struct figures_rules *rules, const struct recipient *one)
-{
-	struct hand_over_count h = { .totals = &r->totals, .month = one->month % 12u };
-	struct position at;
-	Trac__Event *e = recipients_find_event(self->privatedb, t, one->id, &at)
-				 ? event_stored(t, at)
-				 : NULL;
-	if (e && e->has_kept && e->body_case == TRAC__EVENT__BODY_MADE_AVAILABLE
-	    && !is_retained(self, one)) {
-		h.is_renewed = sent_rank(self, private_since(t, at, e)) > r->totals.rank[h.month];
-		figures_compare(ledger_figures(self->ledger), t, rules, &at, 1, take_difference,
-				&h);
-	}
-	r->totals.plan.month[h.month].renewed += h.is_valid && h.is_renewed;
-	unpack_free(e);
-}
+/* --- counting --- */
 
 /* Counts at least one row. Returns 1 at the end of the list, 0 if the time is up, or -1. */
 static int count_rows(struct indicators *self, struct txn *t, struct round *r, struct fault *f)
@@ -126,13 +75,13 @@ static int count_rows(struct indicators *self, struct txn *t, struct round *r, s
 	privatedb_hold(self->privatedb);
 	while (rc == 0 && r->next < r->list.count) {
 		const struct recipient *one = &r->list.one[r->next++];
-		if (one->month / 12u != r->year || !(r->months >> one->month % 12 & 1))
+		if (!due_needs(&r->totals, one))
 			continue;
 		const uint64_t hash = keyed_hash(one->id, EVENT_ID_SIZE);
 		if (hashtable_find(&r->seen, hash) != HASHTABLE_END)
 			continue;
 		hashtable_add(&r->seen, hash);
-		count_row(self, t, r, &rules, one);
+		due_count(self, t, &rules, &r->totals, one);
 		if (!has_time(r))
 			break;
 	}
@@ -144,86 +93,37 @@ static int count_rows(struct indicators *self, struct txn *t, struct round *r, s
 	return r->next == r->list.count;
 }
 
-/* --- a year --- */
-
-/* The log tells which months may be sent. Only those are counted. */
-static int plan_year(struct indicators *self, struct txn *t, struct round *r, struct fault *f)
+static int plan_totals(struct indicators *self, struct txn *t, struct round *r, struct fault *f)
 {
-	struct year_totals *y = &r->totals;
-	year_totals_clear(y);
-	sent_read_year(self, t, r->year, y);
-	y->plan.is_forced = r->kind != ROUND_DUE;
-	const struct totals_plan plan = totals_plan(&y->plan);
-	r->months = plan.alone | (plan.sends_rest ? plan.rest : 0);
-	if (y->plan.due == 12 && (plan.alone || plan.sends_rest))
-		r->months = ALL_MONTHS;
-	for (unsigned i = 0; i < 12; i++) {
-		const int month = (int)(MONTH_NUMBER(r->year, 1) + i);
-		if (!(r->months >> i & 1))
-			continue;
-		y->plan.month[i].renewed = 0;
-		if (own_counters_add_retained(self, month, &y->sums[i], f) < 0
-		    || own_counters_add_retained(self, month, &y->breakdown, f) < 0)
-			return -1;
-	}
+	const unsigned now = month_at(clock_wall_ms() + DAY_MS, 0);
+	due_clear(&r->totals);
+	r->totals.plan.is_last = r->kind == ROUND_RETIRE;
+	r->totals.plan.has_consent = self->settings->monthly_totals || r->kind == ROUND_SEND
+				     || r->kind == ROUND_PREVIEW;
 	begin_phase(r, PHASE_COUNT);
-	r->next = r->months ? 0 : r->list.count;
-	return 0;
+	return due_begin(self, t, r->kind == ROUND_DUE ? r->last_due : now, &r->totals, f);
 }
 
-static int send_year(struct indicators *self, struct round *r, struct fault *f)
+static void end_counting(struct round *r)
 {
-	struct year_totals *y = &r->totals;
-	for (unsigned i = 0; i < 12; i++) {
-		if (r->months >> i & 1)
-			y->plan.month[i].counted = stated_hand_overs(&y->sums[i], NULL);
-	}
-	const struct totals_plan plan = totals_plan(&y->plan);
-	/* A month that has lost details can be too small to go alone, and then joins the rest. */
-	const unsigned needed = plan.alone | (plan.sends_rest ? plan.rest : 0);
-	struct totals_plan possible = plan;
-	possible.alone &= r->months;
-	possible.sends_rest &= !(needed & ~r->months);
-	self->early.households += plan.added;
-	self->early.corrected += plan.replaced;
-	self->early.has_news |= plan.alone || plan.sends_rest;
-	self->early.is_few |= plan.is_few;
-	return r->kind == ROUND_PREVIEW ? 0 : sent_write(self, y, &possible, f);
-}
-
-static void begin_year(struct indicators *self, struct round *r, unsigned year)
-{
-	r->year = year;
-	if (totals_are_needed(self) && year <= month_at(clock_wall_ms(), 0) / 12)
-		begin_phase(r, PHASE_PLAN);
-	else
-		begin_phase(r, r->kind == ROUND_DUE ? PHASE_SWEEP : PHASE_END);
-}
-
-static int begin_first_year(struct indicators *self, struct round *r, struct fault *f)
-{
-	unsigned first;
-	if (own_counters_first_retained(self, &first, f) < 0)
-		return -1;
-	for (unsigned i = 0; i < r->list.count; i++)
-		first = r->list.one[i].month < first ? r->list.one[i].month : first;
-	begin_year(self, r, first / 12);
-	return 0;
+	begin_phase(r, r->kind == ROUND_DUE ? PHASE_SWEEP : PHASE_END);
 }
 
 /* --- deleting recipients --- */
 
 static int delete_row(struct indicators *self, struct txn *t, const struct recipient *one,
-		      struct fault *f)
+		      bool is_old, struct fault *f)
 {
 	struct position at;
+	if (!is_old && recipients_has_only_sale(self->privatedb, one->id))
+		return 0;
 	const bool is_logged = recipients_find_event(self->privatedb, t, one->id, &at);
 	if (is_logged && event_is_copied(ledger_index(self->ledger), t, at))
 		return 0;
 	if (is_logged && (own_counters_are_used(self) || totals_are_needed(self))
 	    && own_counters_retain(self, t, at, one, f) < 0)
 		return -1;
-	return recipients_delete(self->privatedb, one->id, f);
+	return recipients_delete(self->privatedb, one->id, is_logged && !is_old, f);
 }
 
 /* A row whose event is on its way out of the log stays, because it is not counted yet. */
@@ -235,7 +135,7 @@ static int sweep(struct indicators *self, struct txn *t, struct round *r, struct
 		const bool is_old = recipients_are_expired(one->month, r->last_due + 1);
 		if (!is_old && (!one->is_leaving || one->month > r->last_due))
 			continue;
-		rc = delete_row(self, t, one, f);
+		rc = delete_row(self, t, one, is_old, f);
 		if (!has_time(r))
 			break;
 	}
@@ -268,14 +168,16 @@ static int list_new_rows(struct indicators *self, struct round *r, struct fault 
 
 static int advance(struct indicators *self, struct round *r, struct fault *f)
 {
-	if (r->phase == PHASE_LIST)
-		return begin_first_year(self, r, f);
+	if (r->phase == PHASE_PLAN && !may_have_totals(self)) {
+		end_counting(r);
+		return 0;
+	}
 	struct txn *t = txn_begin(self->store, false, f);
 	if (!t)
 		return -1;
 	int rc;
 	if (r->phase == PHASE_PLAN)
-		rc = plan_year(self, t, r, f);
+		rc = plan_totals(self, t, r, f);
 	else if (r->phase == PHASE_COUNT)
 		rc = count_rows(self, t, r, f);
 	else
@@ -283,9 +185,10 @@ static int advance(struct indicators *self, struct round *r, struct fault *f)
 	txn_abort(t);
 	if (rc <= 0)
 		return rc;
-	if (r->months && send_year(self, r, f) < 0)
+	due_assign(self, &r->totals, &self->early);
+	if (r->kind != ROUND_PREVIEW && due_send(self, &r->totals, f) < 0)
 		return -1;
-	begin_year(self, r, r->year + 1);
+	end_counting(r);
 	return 0;
 }
 
@@ -301,7 +204,7 @@ static int step(struct indicators *self, struct round *r, struct fault *f)
 		return is_listed;
 	do {
 		if (advance(self, r, f) < 0) {
-			/* A later step repeats the whole year, or the whole sweep. */
+			/* A later step repeats the whole count, or the whole sweep. */
 			totals_restart(self);
 			r->next = 0;
 			return -1;
@@ -324,7 +227,7 @@ void totals_cancel(struct indicators *self)
 	job_cancel(&r->next_step);
 	recipient_list_clear(&r->list);
 	hashtable_clear(&r->seen);
-	year_totals_clear(&r->totals);
+	due_clear(&r->totals);
 	free(r);
 	self->round = NULL;
 }
@@ -342,7 +245,7 @@ static void on_step(void *ctx)
 	if (r->kind != ROUND_DUE)
 		self->early.failure = f;
 	ledger_settle(self->ledger);
-	if (r->kind == ROUND_SEND && may_go_on) {
+	if ((r->kind == ROUND_SEND || r->kind == ROUND_RETIRE) && may_go_on) {
 		self->early.sent_size = self->own->size;
 		self->early.sent_ms = self->early.has_news ? clock_wall_ms() : self->early.sent_ms;
 	}
@@ -351,13 +254,14 @@ static void on_step(void *ctx)
 	totals_cancel(self);
 }
 
-/* Returns a number that changes on each 3rd, and when a hub joins or leaves. */
+/* Returns a number that changes on each 3rd, with the consent, and when a hub joins or leaves. */
 static int64_t read_occasion(const struct indicators *self)
 {
 	struct hash readers = { 0 };
-	if (totals_are_needed(self))
+	if (may_have_totals(self))
 		sent_hash_readers(self, &readers);
-	return (int64_t)(get_u64(readers.b) + indicators_last_due_month());
+	const uint64_t consent = (uint64_t)self->settings->monthly_totals << 32;
+	return (int64_t)(get_u64(readers.b) + consent + indicators_last_due_month());
 }
 
 void totals_begin_round(struct indicators *self, enum round_kind kind)
@@ -400,21 +304,12 @@ void totals_send_due(struct indicators *self)
 
 uint64_t indicators_count_waiting(struct indicators *self, struct txn *t)
 {
-	struct backlog log = { 0 };
+	struct due_totals d = { 0 };
 	uint64_t waiting = 0;
-	unsigned year = 0;
 	if (totals_are_needed(self))
-		coverage_read_member(t, self->settings->member, 0, 0, &log);
-	for (unsigned i = 0; i < log.count; i++) {
-		struct year_totals y;
-		if (log.item[i].month / 12u == year)
-			continue;
-		year = log.item[i].month / 12u;
-		sent_read_year(self, t, year, &y);
-		for (unsigned month = 0; month < 12; month++)
-			waiting += totals_count_waiting(&y.plan.month[month]);
-		year_totals_clear(&y);
-	}
-	backlog_clear(&log);
+		due_read_log(self, t, &d);
+	for (unsigned i = 0; i < d.log.count; i++)
+		waiting += d.log.item[i].counts.unattributed;
+	due_clear(&d);
 	return waiting;
 }

@@ -113,7 +113,6 @@ struct dial *dials_find(struct dials *d, uint32_t id);
 /* These are the two steps of segment_open(). The first returns false if no box is for this node. */
 bool segment_find_key(const struct replication *self, struct span segment,
 		      uint8_t key[LOCK_KEY_SIZE]);
-int segment_open_with(const uint8_t key[LOCK_KEY_SIZE], struct span segment, struct buffer *body);
 
 /* --- report_keys.c --- */
 

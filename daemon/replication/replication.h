@@ -168,6 +168,11 @@ enum segment_readers { SEGMENT_ALL, SEGMENT_HUBS };
 bool segment_is_for(const struct member *m, enum segment_readers readers);
 int segment_seal(const struct replication *self, enum segment_readers readers, struct span body,
 		 struct buffer *out, struct fault *f);
+/* The same with a key that was never used before. Its owner can open the segment again. */
+int segment_seal_with(const struct replication *self, enum segment_readers readers,
+		      const uint8_t key[LOCK_KEY_SIZE], struct span body, struct buffer *out,
+		      struct fault *f);
+int segment_open_with(const uint8_t key[LOCK_KEY_SIZE], struct span segment, struct buffer *body);
 /* Fails if the segment is damaged, or was not made for this node. */
 int segment_open(const struct replication *self, struct span segment, struct buffer *body);
 /* Returns true for a segment that looks intact, but was not made for this node. */

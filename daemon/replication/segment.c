@@ -38,20 +38,30 @@ static void write_boxes(const struct replication *self, enum segment_readers rea
 		put_u32(out->data + strlen(MAGIC), count);
 }
 
-int segment_seal(const struct replication *self, enum segment_readers readers, struct span body,
-		 struct buffer *out, struct fault *f)
+int segment_seal_with(const struct replication *self, enum segment_readers readers,
+		      const uint8_t key[LOCK_KEY_SIZE], struct span body, struct buffer *out,
+		      struct fault *f)
 {
 	const size_t size = body.size + LOCK_BYTES;
-	uint8_t *sealed = malloc(size), key[LOCK_KEY_SIZE];
+	uint8_t *sealed = malloc(size);
 	buffer_reset(out);
-	random_bytes(key, sizeof key);
 	lock_make(key, body, sealed);
 	write_boxes(self, readers, key, out);
 	write_bytes(out, sealed, size);
-	explicit_bzero(key, sizeof key);
 	free(sealed);
 	return buffer_check(out, FAULT_WORDS("the file for the USB drive"), f);
 }
+
+int segment_seal(const struct replication *self, enum segment_readers readers, struct span body,
+		 struct buffer *out, struct fault *f)
+{
+	uint8_t key[LOCK_KEY_SIZE];
+	random_bytes(key, sizeof key);
+	const int rc = segment_seal_with(self, readers, key, body, out, f);
+	explicit_bzero(key, sizeof key);
+	return rc;
+}
+
 /* Returns the number of boxes, and leaves the reader at the first. */
 static uint32_t read_header(struct reader *r, struct span segment)
 {

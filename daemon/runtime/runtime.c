@@ -82,6 +82,7 @@ int runtime_reload(struct runtime *self, char late[SETTINGS_NAMES_MAX], struct f
 	now->log_level = fresh.log_level;
 	now->scope = fresh.scope;
 	now->move_hand_overs = fresh.move_hand_overs;
+	now->monthly_totals = fresh.monthly_totals;
 	now->witness_policy = fresh.witness_policy;
 	now->witness_log_count = fresh.witness_log_count;
 	memcpy(now->witness_log, fresh.witness_log, sizeof now->witness_log);

@@ -8,6 +8,7 @@
 #include "proto/device/device.h"
 #include "proto/history/history.h"
 #include "proto/redaction/leaves.h"
+#include "proto/redaction/recipient.h"
 #include "proto/verdict/verdict.h"
 
 /* Returns to after-sales are counted for as long. */
@@ -104,14 +105,19 @@ static enum fate fate_of(enum life_state s)
 	return FATE_UNDERWAY;
 }
 
-/* Compares the départements of origin, workshop and destination. The workshop is where the device
- * was declared refurbished, else where it was distributed. */
+/* Writes where the device was declared refurbished, or else where it was distributed. */
+static void find_workshop(const struct counting *w, const struct hand_over *h, char out[4])
+{
+	const int made = h->declared_at >= 0 ? h->declared_at : (int)h->line;
+	commune_department(counting_at(w, made)->event->commune, out);
+}
+
+/* Compares the départements of origin, workshop and destination. */
 static unsigned where_bits(const struct counting *w, const struct hand_over *h,
 			   const struct contribution *d)
 {
 	char shop[4];
-	const int made = h->declared_at >= 0 ? h->declared_at : (int)h->line;
-	commune_department(counting_at(w, made)->event->commune, shop);
+	find_workshop(w, h, shop);
 	if (!*shop)
 		return 0;
 	const char *goal = hand_over_body(w->life, h)->department;
@@ -266,8 +272,8 @@ static struct contribution describe(const struct counting *w, const struct hand_
 	return d;
 }
 
-/* At each workshop, a cycle counts once for each of these kinds of hand-over. No workshop knows
- * their kinds at another one. */
+/* A cycle counts once for each of these kinds of hand-over. No workshop knows their kinds at
+ * another one, so it counts its own, and marks those that I03 may then have twice. */
 #define ONCE (DIST_FNE | DIST_SALE | DIST_OVER_CAP)
 
 /* What the hand-overs of a cycle have counted so far. */
@@ -275,6 +281,8 @@ struct counted {
 	bool has_first, has_carbon;
 	unsigned kinds;          /* These are bits of ONCE, and DIST_DATA_LEFT. */
 	const char *author;      /* of the last hand-over */
+	bool may_be_fne;         /* One of that author's last hand-overs may count in I03. */
+	bool was_elsewhere;      /* So may one before those. */
 };
 
 static bool uses_device(const struct life *l, const struct hand_over *h)
@@ -345,6 +353,67 @@ static bool is_incomplete(const struct life *l, const struct hand_over *h,
 	return uses_device(l, h) && hand_over_fne_gaps(hand_over_body(l, h), l->type);
 }
 
+/* Returns true if the household, the mode and the type that the log lacks could put the hand-over
+ * in I03. */
+static bool is_countable(const struct life *l, const struct hand_over *h)
+{
+	const Trac__MadeAvailable *b = hand_over_body(l, h);
+	return uses_device(l, h) && !b->exchange && h->declared_at >= 0
+	       && (!l->type || is_fne_type(l->type)) && b->mode != TRAC__MODE__MARKET_SALE;
+}
+
+/* Returns the traits that hold only for a hand-over of I03t. */
+static unsigned first_traits(const struct counting *w, const struct hand_over *h,
+			    const struct contribution *d)
+{
+	char shop[4];
+	find_workshop(w, h, shop);
+	const unsigned where = where_bits(w, h, d);
+	const bool is_collected_here = where & DIST_COLLECTED_HERE;
+	const bool is_made_here = *shop && !strcmp(shop, d->department);
+	return 1U << TRAIT_FIRST | (d->detail & DIST_ERASED ? 1U << TRAIT_ERASED : 0)
+	       | (where & DIST_ORIGIN_KNOWN ? 1U << TRAIT_ORIGIN_KNOWN : 0)
+	       | (is_collected_here ? 1U << TRAIT_COLLECTED_HERE : 0)
+	       | (is_made_here ? 1U << TRAIT_MADE_HERE : 0)
+	       | (is_collected_here && is_made_here ? 1U << TRAIT_ALL_HERE : 0)
+	       | (is_fne_type(w->life->type) ? 0 : 1U << TRAIT_OTHER_TYPE);
+}
+
+static unsigned countable_traits(const struct cycle_truth *truth, const struct counted *so_far)
+{
+	return 1U << TRAIT_COUNTABLE
+	       | (truth->left_erased == TRUE_ ? 1U << TRAIT_COUNTABLE_ERASED : 0)
+	       | (truth->tested == TRUE_ ? 1U << TRAIT_COUNTABLE_TESTED : 0)
+	       | (truth->refurbished == TRUE_ ? 1U << TRAIT_COUNTABLE_CONFIRMED : 0)
+	       | (so_far->was_elsewhere ? 1U << TRAIT_REPEATED : 0);
+}
+
+/* Counts what the log shows of a private hand-over, which has counted as `d`. */
+static void count_hidden(const struct counting *w, const struct hand_over *h, struct contribution d,
+			 const struct cycle_truth *truth, const struct counted *so_far)
+{
+	const bool hides_price = recipient_stays(d.at->event) == STAYS_PRICE;
+	const bool is_capped = hides_price && truth->public_donation == TRUE_;
+	const unsigned traits = 1U << TRAIT_HIDDEN
+			       | (d.counter == COUNT_DISTRIBUTED ? first_traits(w, h, &d) : 0)
+			       | (is_countable(w->life, h) ? countable_traits(truth, so_far) : 0)
+			       | (d.detail & DIST_DATA_LEFT ? 1U << TRAIT_DATA_LEFT : 0)
+			       | (earns_carbon(w->life, h, so_far) ? 1U << TRAIT_CARBON : 0)
+			       | (is_capped ? 1U << TRAIT_CAPPED : 0);
+	d.counter = COUNT_HIDDEN;
+	d.detail = (uint16_t)traits;
+	d.amount = 0;
+	counting_tell(w, &d);
+	count_private(w, &w->life->line[h->line], traits);
+}
+
+static void count_repeated(const struct counting *w, struct contribution d)
+{
+	d.counter = COUNT_REPEATED;
+	d.amount = d.detail = 0;
+	counting_tell(w, &d);
+}
+
 static void count_hand_over(const struct counting *w, const struct hand_over *h,
 			    const struct source *s, const struct cycle_truth *truth,
 			    struct counted *so_far)
@@ -355,8 +424,10 @@ static void count_hand_over(const struct counting *w, const struct hand_over *h,
 	const bool has_carbon = earns_carbon(w->life, h, so_far);
 	struct contribution d = describe(w, h, s, truth);
 	const unsigned kinds = d.detail & ONCE;
-	if (so_far->author && strcmp(so_far->author, d.at->author) != 0)
+	if (so_far->author && strcmp(so_far->author, d.at->author) != 0) {
 		so_far->kinds &= ~(unsigned)ONCE;
+		so_far->was_elsewhere |= so_far->may_be_fne;
+	}
 	so_far->author = d.at->author;
 	if (is_first(w->life, h, so_far)) {
 		if (!(d.detail & DIST_SOLIDARITY))
@@ -381,7 +452,10 @@ static void count_hand_over(const struct counting *w, const struct hand_over *h,
 				      | (is_incomplete(w->life, h, &d) ? DIST_INCOMPLETE : 0));
 	counting_tell(w, &d);
 	if (is_to_user && d.at->event->has_kept)
-		count_private(w, d.at);
+		count_hidden(w, h, d, truth, so_far);
+	if (d.detail & DIST_FNE && so_far->was_elsewhere)
+		count_repeated(w, d);
+	so_far->may_be_fne |= d.at->event->has_kept ? is_countable(w->life, h) : kinds & DIST_FNE;
 	note_counted(w->life, h, kinds, so_far);
 }
 

@@ -71,7 +71,7 @@ static void count_event(struct counting *w, const struct life_line *line)
 	const Trac__Event *e = input->event;
 	int part = TRAC__COST_ITEM__PART;
 	if (e->hand_overs)
-		count_stated(w, input);
+		count_total(w, input);
 	else if (e->body_case == TRAC__EVENT__BODY_COST_RECORDED)
 		count_cost(w, input, e->cost_recorded->item, e->cost_recorded->minutes,
 			   e->cost_recorded->amount_cents);

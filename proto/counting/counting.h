@@ -17,7 +17,7 @@
 
 /* The version of the counting rules. Raise it when the same events give other measures; each node
  * then counts all devices again. */
-#define FOLD_RULES 29
+#define FOLD_RULES 30
 /* The first version with the current rule for "erased". After older ones, trac reassess is due. */
 #define FOLD_RULES_EVIDENCE 27
 
@@ -44,7 +44,7 @@ enum counter {
 	COUNT_STOCK = 11,       /* in stock; detail: the day of the month since when */
 	COUNT_LAPSED = 12,      /* declared refurbished, but that does not hold; detail: enum
 	                            * lapse */
-	COUNT_STATED = 13,      /* a sum that its workshop has stated; party: a prescriber;
+	COUNT_STATED = 13,      /* a sum of deleted households, or a prescriber of a total;
 	                            * detail: place in stated_measure; number: may be
 	                            * below 0, as a complement of two */
 	COUNT_COVERAGE = 14,    /* hand-overs that need a report, or that a report covers
@@ -55,7 +55,15 @@ enum counter {
 	COUNT_FURTHER = 16,
 	COUNT_ARRIVED = 17,  /* a device entered the stock of a member; party: PARTY_ */
 	COUNT_DEPARTED = 18, /* it left that stock; party: PARTY_ */
-	COUNTER_LAST = COUNT_DEPARTED,
+	/* A hand-over in I03 whose device another workshop may have counted before. */
+	COUNT_REPEATED = 19,
+	COUNT_HIDDEN =
+		20,       /* a hand-over whose household is private; detail: a bit for each trait */
+	COUNT_TOTAL = 21, /* a sum in a total of one month; detail: enum total_column */
+	/* The same in a total of several months, under the last of them. The field `agreement`
+	 * identifies the total. Its other details are those of enum pooled. */
+	COUNT_POOLED = 22,
+	COUNTER_LAST = COUNT_POOLED,
 };
 
 /* Where a device came from, or where it went. trac indicators --by party prints these names. */
@@ -77,17 +85,84 @@ enum { COST_WITH_TAX = 256, COST_ITEM_MASK = 255 };
 /* The private database has cells with the first three values. The others are in the order in which
  * the backlog needs them. */
 enum coverage {
-	COVERAGE_KEPT,       /* a distribution whose household stays at the workshop */
+	/* A hand-over whose household stays at the workshop. The amount is its rank, which is the
+	 * entry_rank() of its first version. */
+	COVERAGE_KEPT,
 	COVERAGE_KEPT_PRICE, /* the same, and its mode and price stay there too */
-	COVERAGE_MONTHLY,    /* number: such distributions in a report of 1.6.0 or earlier */
-	COVERAGE_YEARLY,     /* the same in the rows by type of device, type of donor and origin */
-	COVERAGE_CHANGED,    /* a later entry that may change a hand-over; amount: entry_rank() */
-	COVERAGE_SEEN,       /* a total covers the month; amount: the changes that it includes */
-	COVERAGE_CARRIED, /* number: hand-overs of earlier months whose total counts in this one */
-	/* number: hand-overs in a total, which counts in the month that is added to this value */
-	COVERAGE_TOTAL,
-	COVERAGE_DESTINATION = COVERAGE_TOTAL
-			       + 12, /* number: at most so many went to destination */
+	COVERAGE_RETAINED,   /* number: such hand-overs in the sums of deleted households */
+	COVERAGE_COUNTABLE,  /* one that can count in I03; amount: its rank */
+	COVERAGE_UNTYPED,    /* one that could, if its device had a type */
+	COVERAGE_SHARED,     /* one whose device has events of other members */
+	COVERAGE_CHANGED,    /* an entry that may change a hand-over; amount: the rank of that */
+	COVERAGE_TOTAL,      /* number: hand-overs in totals; amount: CoveredMonth.changes */
+	COVERAGE_UNCHECKED,  /* number: the same in a report of 1.6.0, which states no changes */
+	COVERAGE_COMPARED,   /* number: the same in totals that state their countable ones */
+	COVERAGE_COUNTED,    /* number: CoveredMonth.countable; amount: the sum of their ranks */
+	/* number: hand-overs whose totals have only I03 by destination; amount: hand-overs that
+	 * have no destination there */
+	COVERAGE_UNPLACED,
+	COVERAGE_DECLARED, /* number: hand-overs for which the authority has declared I03 */
+	/* number: at most so many of a total went to the destination; amount:
+	 * CoveredMonth.withdrawn. The field `agreement` identifies the total. */
+	COVERAGE_DESTINATION,
+};
+
+/* What the log shows of a private hand-over. */
+enum trait {
+	TRAIT_HIDDEN,    /* holds for each */
+	TRAIT_FIRST,     /* it counts in I03t */
+	TRAIT_COUNTABLE, /* it can count in I03, or could if its device had a type */
+	TRAIT_COUNTABLE_ERASED,
+	TRAIT_COUNTABLE_TESTED,
+	TRAIT_COUNTABLE_CONFIRMED,
+	TRAIT_REPEATED, /* it is countable, but another workshop may have counted the device */
+	TRAIT_DATA_LEFT,
+	TRAIT_CARBON, /* it earns CO2e; sums have the grams */
+	TRAIT_CAPPED, /* a public body gave the device, so its price has a cap */
+	/* The others hold only with TRAIT_FIRST. */
+	TRAIT_ERASED,
+	TRAIT_ORIGIN_KNOWN,
+	TRAIT_COLLECTED_HERE,
+	TRAIT_MADE_HERE, /* it was refurbished in the département of the hand-over */
+	TRAIT_ALL_HERE,  /* both of these */
+	TRAIT_OTHER_TYPE,
+	TRAIT_CARBON_KNOWN, /* It follows from the type and the month, and has no bit. */
+	TRAIT_COUNT
+};
+
+/* The sums of a total. Logs contain the first SUMS_SENT, so their order is fixed. */
+enum total_column {
+	SUM_HAND_OVERS,
+	SUM_FNE,
+	SUM_COMPLETE, /* hand-overs of I03t that state all that I03 needs */
+	SUM_SOLIDARITY,
+	SUM_PRICED,
+	SUM_PRICE,
+	SUM_PRIORITY,
+	SUM_PRIORITY_KNOWN,
+	SUM_NEEDS_MET,
+	SUM_COMMITTED,
+	SUM_GOAL_KNOWN,
+	SUMS_SENT,
+	/* The bounds of those of SUM_GOAL_KNOWN that stayed in the workshop's département. */
+	SUM_HERE_LEAST = SUMS_SENT,
+	SUM_HERE_MOST,
+	/* Only totals up to 2.0.0 have these, from which counts were published. */
+	SUM_OLD_FIRST,
+	SUM_OLD_ERASED,
+	SUM_OLD_TESTED,
+	SUM_OLD_CONFIRMED,
+	SUM_OLD_OTHER_TYPE,
+	SUM_OLD_NOT_MADE,
+	SUM_OLD_OVER_CAP,
+	SUM_COUNT
+};
+
+enum pooled {
+	POOLED_SIZE = SUM_COUNT, /* number: all hand-overs of the total */
+	POOLED_DECLARED,         /* the same, if the authority has declared it */
+	/* number: those of the cell's month. The last month of the total is added to this value. */
+	POOLED_MONTH,
 };
 
 /* Returns a number that orders the entries of one member. */
@@ -237,6 +312,7 @@ enum measure {
 	MEASURE_WORKSHOPS, MEASURE_WORKSHOPS_REPORTING,
 	MEASURE_KEPT,                               /* not 0 if a month needs the backlog */
 	MEASURE_ARRIVED, MEASURE_DEPARTED,
+	MEASURE_REPEATED,
 	MEASURE_COUNT
 };
 /* clang-format on */
@@ -252,59 +328,71 @@ enum measure {
 /* Returns the grams of CO2e that a device saves if it is handed over in that month, or -1 if its
  * type has no factor. `source` may be NULL. */
 int64_t carbon_factor(unsigned device_type, unsigned month, const char **source);
+/* No factor is larger. */
+#define CARBON_GRAMS_MAX 54900
+/* Adds a cell of COUNT_HIDDEN to the sums of its traits. */
+void traits_add(const struct contribution *cell, uint64_t trait[TRAIT_COUNT]);
 /* Adds a cell to the measures that are plain sums. `carbon` is its carbon_factor(). */
 void measure_cell(const struct contribution *cell, int64_t carbon, uint64_t measure[MEASURE_COUNT]);
 
 /*
- * --- totals ---
+ * --- sums of deleted households ---
  *
- * A log does not state who received a device. Its workshop counts the device with and without the
- * household, and reports the sum of the differences (HandOvers in event.proto). A total has a row
- * for each département and destination. The breakdown of a year has rows for the type of device,
- * the type of donor and the origin, one at a time, because a combination could identify a device.
- * Its unnamed row subtracts what those rows add, so that the totals stay exact.
+ * A workshop counts a hand-over with and without its household. When it deletes the household, it
+ * keeps the differences as cells of COUNT_STATED.
  */
 
-/* The columns of a row. Logs contain them, so a new one must be added at the end. */
-#define STATED_COUNT 31
+/* The details of such cells, and the columns of totals up to 2.0.0. */
+#define STATED_COUNT 30
 extern const enum measure stated_measure[STATED_COUNT];
-/* The number of leading columns that other nodes can also count from the events. */
-#define STATED_SEEN 15
-/* The column that subtracts the hand-overs that the report covers. */
-#define STATED_KEPT 30
+
+/* Converts a contribution with its household (sign 1) or without it (sign -1). */
+void stated_convert(const struct contribution *c, int sign, const struct contribution_sink *to);
+
+/*
+ * --- totals ---
+ *
+ * A log does not state who received a device, so its workshop sends sums (HandOvers in
+ * event.proto). No sum depends on a fact that the log shows of single devices, except on whether
+ * they can count in I03. Only those that can are listed by destination, and only with I03.
+ */
 
 /* The most months and départements that a total covers. */
-#define COVERED_MAX 64
+#define COVERED_MAX 256
 
 /* The dimensions are compared as bytes, so zero a row before filling it. */
-struct stated_row {
-	char department[4], destination[4], origin[4], prescriber[PARTY_MAX + 1];
-	uint8_t device_type, donor_type;
-	int64_t number[STATED_COUNT];
+struct total_row {
+	char department[4], destination[4], prescriber[PARTY_MAX + 1];
+	int64_t column[SUMS_SENT];
 };
 
-struct stated {
-	bool whole_year;
+struct total {
+	bool is_detailed; /* The workshop has agreed to list all sums by destination. */
 	unsigned count, room;
-	struct stated_row *row; /* owned */
+	struct total_row *row; /* owned */
 };
 
-void stated_clear(struct stated *s);
-/* Adds a contribution with its household (sign 1) or without it (sign -1), or a cell that
- * stated_convert() has made. */
-void stated_add(struct stated *s, const struct contribution *c, int sign);
-/* Adds the rows of another sum. */
-void stated_merge(struct stated *s, const struct stated *other);
+/* The difference that its household makes to what one hand-over counts for. Begin with zeros. */
+struct private_use {
+	struct total_row place;
+	uint8_t device_type;
+	uint64_t measure[MEASURE_COUNT]; /* modulo 2^64, like the next */
+	uint64_t trait[TRAIT_COUNT];
+};
+
+/* Adds a contribution of the hand-over with its household (sign 1) or without it (sign -1). */
+void private_use_add(struct private_use *use, const struct contribution *c, int sign);
+/* Returns false, and adds nothing, if the household is not known. */
+bool total_add_use(struct total *t, const struct private_use *use);
+/* Adds a cell that stated_convert() has made. */
+void total_add_retained(struct total *t, const struct contribution *cell, int sign);
+void total_merge(struct total *t, const struct total *other);
 /* Returns the number of hand-overs in the rows of a département, or in all rows for NULL. */
-uint64_t stated_hand_overs(const struct stated *s, const char *department);
-/* Adds the breakdown of a year. Its rows with fewer hand-overs than `least` stay in the unnamed
- * row, which gets at least that many too. */
-void stated_add_breakdown(struct stated *s, const struct stated *breakdown, uint64_t least);
-/* Appends the event of the report. `to` supplies all fields except the rows. */
-void stated_write(struct stated *s, const Trac__HandOvers *to, struct buffer *out);
-/* Converts a contribution to cells of COUNT_STATED, with the sign of stated_add(). */
-void stated_convert(const struct contribution *c, int sign, const struct contribution_sink *to);
-/* Writes the code that replaces the name of a prescriber in a report. */
+uint64_t total_hand_overs(const struct total *t, const char *department);
+/* Appends the event that is sealed. `to` supplies all fields except the rows. */
+void total_write(struct total *t, const Trac__HandOvers *to, struct buffer *out);
+void total_clear(struct total *t);
+/* Writes the code that replaces the name of a prescriber in a total. */
 void prescriber_code(const char *party, char out[PARTY_MAX + 1]);
 
 #endif

@@ -37,15 +37,18 @@ uint8_t counting_word(const ProtobufCEnumDescriptor *e, int value);
 const struct life_input *counting_at(const struct counting *w, int line);
 bool counting_is_here(const struct counting *w, const struct life_input *input);
 
+/* Returns the column of a total that has the sum of a measure, or SUM_COUNT. */
+enum total_column column_of(enum measure m);
+
 void count_cycle(struct counting *w, unsigned number);
 void count_handovers(const struct counting *w);
-/* Counts a hand-over whose details are private. */
-void count_private(const struct counting *w, const struct life_input *hand_over);
+/* Counts a hand-over whose details are private. `traits` has a bit for each enum trait. */
+void count_private(const struct counting *w, const struct life_line *hand_over, unsigned traits);
 /* Counts the entries that may have changed the hand-overs of the device. */
 void count_changes(const struct counting *w);
 void count_movements(const struct counting *w);
-/* Counts what another workshop has stated. */
-void count_stated(const struct counting *w, const struct life_input *input);
+/* Counts a total of households that this node can read. */
+void count_total(const struct counting *w, const struct life_input *input);
 /* Counts the events of these lines that count by event. */
 void count_lines(struct counting *w, const struct life_line *line, unsigned count);
 

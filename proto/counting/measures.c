@@ -38,6 +38,14 @@ int64_t carbon_factor(unsigned device_type, unsigned month, const char **source)
 	return -1;
 }
 
+static void measure_refurbished(const struct contribution *c, uint64_t *m)
+{
+	m[MEASURE_REFURBISHED] += c->number;
+	m[MEASURE_REFURBISHED_CONFIRMED] += c->detail & MADE_CONFIRMED ? c->number : 0;
+	m[MEASURE_REFURBISHED_ERASED] += c->detail & MADE_ERASED ? c->number : 0;
+	m[MEASURE_REFURBISHED_TESTED] += c->detail & MADE_TESTED ? c->number : 0;
+}
+
 static void measure_carbon(const struct contribution *c, int64_t grams, uint64_t *m)
 {
 	if (grams < 0)
@@ -156,22 +164,32 @@ static void measure_satisfaction(const struct contribution *c, uint64_t *m)
 		m[MEASURE_ANSWERS_GOOD] += c->number;
 }
 
-/* These add up to 0 if a total of the month itself covers exactly its hand-overs. Each kind of
- * difference has bits of its own, so that two of them never cancel each other. */
+/* These add up to 0 if totals cover exactly the hand-overs of a month. Each kind of difference has
+ * bits of its own, so that two of them never cancel each other. */
 static uint64_t weigh_coverage(const struct contribution *c)
 {
-	enum { CHANGES_SHIFT = 20, POOLED_SHIFT = 40 };
-	if (c->detail < COVERAGE_MONTHLY)
+	enum { CHANGES_SHIFT = 20, SHARED_SHIFT = 40 };
+	if (c->detail < COVERAGE_RETAINED)
 		return c->number;
-	if (c->detail == COVERAGE_MONTHLY || c->detail == COVERAGE_TOTAL + c->month % 12)
+	if (c->detail == COVERAGE_RETAINED || c->detail == COVERAGE_UNCHECKED)
 		return -c->number;
+	if (c->detail == COVERAGE_TOTAL)
+		return -c->number - (c->amount << CHANGES_SHIFT);
 	if (c->detail == COVERAGE_CHANGED)
 		return c->number << CHANGES_SHIFT;
-	if (c->detail == COVERAGE_SEEN)
-		return -(c->amount << CHANGES_SHIFT);
-	return c->detail >= COVERAGE_CARRIED && c->detail < COVERAGE_DESTINATION
-		       ? c->number << POOLED_SHIFT
+	return c->detail == COVERAGE_SHARED || c->detail == COVERAGE_UNTYPED
+		       ? c->number << SHARED_SHIFT
 		       : 0;
+}
+
+void traits_add(const struct contribution *c, uint64_t trait[TRAIT_COUNT])
+{
+	const int64_t grams = carbon_factor(c->device_type, c->month, NULL);
+	for (unsigned i = 0; i < TRAIT_CARBON_KNOWN; i++) {
+		const uint64_t weight = i != TRAIT_CARBON ? 1 : grams > 0 ? (uint64_t)grams : 0;
+		trait[i] += c->detail >> i & 1 ? c->number * weight : 0;
+	}
+	trait[TRAIT_CARBON_KNOWN] += grams >= 0 && c->detail >> TRAIT_FIRST & 1 ? c->number : 0;
 }
 
 void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASURE_COUNT])
@@ -181,10 +199,7 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 		measure_collected(c, m);
 		return;
 	case COUNT_REFURBISHED:
-		m[MEASURE_REFURBISHED] += c->number;
-		m[MEASURE_REFURBISHED_CONFIRMED] += c->detail & MADE_CONFIRMED ? c->number : 0;
-		m[MEASURE_REFURBISHED_ERASED] += c->detail & MADE_ERASED ? c->number : 0;
-		m[MEASURE_REFURBISHED_TESTED] += c->detail & MADE_TESTED ? c->number : 0;
+		measure_refurbished(c, m);
 		return;
 	case COUNT_DISTRIBUTED:
 		measure_distributed(c, carbon, m);
@@ -232,7 +247,7 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 			c->number;
 		return;
 	case COUNT_STATED:
-		/* Workshops up to version 1.3.0 also report later months for the programme. */
+		/* Versions up to 1.3.0 also kept later months for the programme. */
 		if (c->detail < STATED_COUNT
 		    && (stated_measure[c->detail] != MEASURE_FNE_PROGRAMME || is_in_programme(c)))
 			m[stated_measure[c->detail]] += c->number;
@@ -240,7 +255,13 @@ void measure_cell(const struct contribution *c, int64_t carbon, uint64_t m[MEASU
 	case COUNT_COVERAGE:
 		m[MEASURE_KEPT] += weigh_coverage(c);
 		return;
-	case COUNT_DELAY:      /* not a sum */
+	case COUNT_REPEATED:
+		m[MEASURE_REPEATED] += c->number;
+		return;
+	case COUNT_DELAY: /* These are no plain sums. */
+	case COUNT_HIDDEN:
+	case COUNT_TOTAL:
+	case COUNT_POOLED:
 		return;
 	}
 }

@@ -1,151 +1,170 @@
-/* Decides which totals of a year a workshop sends. */
+/* Decides which totals a workshop sends. */
 #include "proto/counting/totals_plan.h"
-
-#define DECEMBER 11
 
 static uint64_t excess(uint64_t a, uint64_t b)
 {
 	return a > b ? a - b : 0;
 }
 
-static uint64_t greatest(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
-
 uint64_t coverage_withdrawn(uint64_t logged, uint64_t covered, uint64_t changes, uint64_t seen)
 {
 	const uint64_t changed = excess(changes, seen) + excess(seen, changes);
-	const uint64_t most = greatest(changed, excess(covered, logged));
+	const uint64_t missing = excess(covered, logged);
+	const uint64_t most = changed > missing ? changed : missing;
 	return most < covered ? most : covered;
 }
 
-/* The covered hand-overs that a hub still counts. */
-static uint64_t count_valid(const struct plan_month *m)
+static bool has_action(const struct totals_plan *p, const struct plan_total *t,
+		       enum plan_action action)
 {
-	return m->covered - coverage_withdrawn(m->logged, m->covered, m->changes, m->seen);
+	for (unsigned i = 0; i < t->count; i++) {
+		if (p->month[t->month[i]].action == action)
+			return true;
+	}
+	return false;
 }
 
-void totals_estimate(struct plan_month *m)
+static void set_action(struct totals_plan *p, const struct plan_total *t, enum plan_action action)
 {
-	m->counted = m->logged;
-	m->renewed = m->logged - count_valid(m);
+	for (unsigned i = 0; i < t->count; i++)
+		p->month[t->month[i]].action = action;
 }
 
-/* An edit both withdraws a hand-over and adds one, and counts once. */
-uint64_t totals_count_waiting(const struct plan_month *m)
+bool totals_replace(const struct totals_plan *p, const struct plan_total *t)
 {
-	const uint64_t added = greatest(m->renewed, excess(m->counted, m->covered));
-	return greatest(added, excess(m->covered + m->renewed, greatest(m->logged, m->counted)));
+	return has_action(p, t, PLAN_REPLACE);
 }
 
-static bool has_changed(const struct plan_month *m)
+/* --- choosing --- */
+
+static bool is_exact(const struct plan_month *m)
 {
-	return totals_count_waiting(m) > 0 || (m->covered > 0 && m->changes != m->seen);
+	return !m->waiting && !m->withdrawn;
 }
 
-static bool is_only_news(const struct plan_year *y, unsigned month)
+static bool covers(const struct plan_total *t, unsigned month)
 {
-	for (unsigned i = 0; i < 12; i++) {
-		if (has_changed(&y->month[i]) != (i == month))
+	for (unsigned i = 0; i < t->count; i++) {
+		if (t->month[i] == month)
+			return true;
+	}
+	return false;
+}
+
+/* Returns true if a replacement has exactly the same hand-overs, and so reveals nothing. */
+static bool is_unchanged(const struct totals_plan *p, const struct plan_total *t)
+{
+	for (unsigned i = 0; i < t->count; i++) {
+		if (!is_exact(&p->month[t->month[i]]))
 			return false;
+		for (unsigned k = 0; k < p->sent_count; k++) {
+			if (&p->sent[k] != t && covers(&p->sent[k], t->month[i]))
+				return false;
+		}
 	}
 	return true;
 }
 
-static bool goes_alone(const struct plan_year *y, unsigned month)
+/* Returns true if the total is to be replaced although none of its hand-overs may have changed. */
+static bool is_unfit(const struct totals_plan *p, const struct plan_total *t)
 {
-	const struct plan_month *m = &y->month[month];
-	/* Hubs have had this month in more detail. Only the old report has any lost hand-overs. */
-	if (m->cover == COVER_DETAILED)
-		return m->counted >= m->logged;
-	if (m->counted < TOTAL_HAND_OVERS_MIN || m->counted < count_valid(m) || month == DECEMBER
-	    || m->cover == COVER_REST)
-		return false;
-	/* In the total of the rest, the end of the month would have to wait for January. */
-	if (month >= y->due)
-		return y->is_forced && is_only_news(y, month);
-	if (m->cover == COVER_NONE || m->is_early)
-		return totals_count_waiting(m) >= TOTAL_HAND_OVERS_MIN;
-	return m->lacks_readers && !has_changed(m) && m->counted == m->covered;
+	if (t->is_obsolete)
+		return true;
+	return p->has_consent ? t->is_unread || t->count > 1 : t->is_unread && is_unchanged(p, t);
 }
 
-static bool joins_rest(const struct plan_month *m)
+void totals_choose(struct totals_plan *p)
 {
-	if (m->cover == COVER_ALONE)
-		return (has_changed(m) || m->lacks_readers) && m->counted >= count_valid(m);
-	return m->cover == COVER_REST || (m->cover == COVER_NONE && m->logged > 0);
-}
-
-/* The months of the rest, added up. */
-struct rest {
-	uint64_t counted, valid, waiting;
-	bool has_news, lacks_readers;
-};
-
-static void add_to_rest(struct rest *r, const struct plan_month *m)
-{
-	r->counted += m->counted;
-	r->valid += count_valid(m);
-	r->waiting += totals_count_waiting(m);
-	r->has_news |= has_changed(m);
-	r->lacks_readers |= m->lacks_readers;
-}
-
-static bool sends_rest(const struct plan_year *y, const struct rest *r, bool needs_breakdown)
-{
-	/* After a loss of private data, the earlier totals have more than a new one would. */
-	if (r->counted < r->valid)
-		return false;
-	if (y->is_forced)
-		return r->has_news || r->lacks_readers;
-	if (y->due < 12)
-		return false;
-	if (r->has_news)
-		return r->waiting >= TOTAL_HAND_OVERS_MIN;
-	return (r->counted == 0 || r->counted >= TOTAL_HAND_OVERS_MIN)
-	       && (needs_breakdown || r->lacks_readers);
-}
-
-static void describe_total(struct totals_plan *plan, const struct plan_year *y, unsigned months)
-{
-	uint64_t waiting = 0;
-	bool has_news = false;
-	for (unsigned i = 0; i < 12; i++) {
-		const struct plan_month *m = &y->month[i];
-		if (!(months >> i & 1) || m->cover == COVER_DETAILED || !has_changed(m))
-			continue;
-		plan->added += excess(m->counted, m->covered);
-		plan->replaced += m->covered > 0;
-		waiting += totals_count_waiting(m);
-		has_news = true;
+	for (struct plan_month *m = p->month; m < p->month + p->month_count; m++) {
+		if (m->is_due && p->has_consent && !is_exact(m))
+			m->action = PLAN_REPLACE;
+		else if (m->is_due && m->waiting)
+			m->action = PLAN_ADD;
 	}
-	plan->is_few |= has_news && waiting < TOTAL_HAND_OVERS_MIN;
+	for (const struct plan_total *t = p->sent; t < p->sent + p->sent_count; t++) {
+		if (is_unfit(p, t))
+			set_action(p, t, PLAN_REPLACE);
+	}
 }
 
-struct totals_plan totals_plan(const struct plan_year *y)
+/* --- assigning --- */
+
+/* After a loss of private data, the earlier totals have more than a new one would. */
+static bool gains(const struct totals_plan *p, unsigned month)
 {
-	struct totals_plan plan = { 0 };
-	struct rest rest = { .lacks_readers = y->lacks_readers };
-	uint64_t all = 0;
-	for (unsigned i = 0; i < 12; i++) {
-		const struct plan_month *m = &y->month[i];
-		all += m->counted;
-		if (goes_alone(y, i)) {
-			plan.alone |= 1u << i;
-			describe_total(&plan, y, 1u << i);
-		} else if (joins_rest(m)) {
-			plan.rest |= 1u << i;
-			add_to_rest(&rest, m);
+	const struct plan_month *m = &p->month[month];
+	bool has_news = m->counted != m->valid + m->withdrawn || (m->counted && m->may_differ);
+	for (const struct plan_total *t = p->sent; t < p->sent + p->sent_count; t++)
+		has_news |= covers(t, month) && is_unfit(p, t);
+	return has_news && m->counted >= m->valid;
+}
+
+/* A total is withdrawn with all of its months, or with none. */
+static void keep_needed_totals(struct totals_plan *p)
+{
+	for (unsigned i = 0; i < p->month_count; i++) {
+		if (p->month[i].action == PLAN_REPLACE && !gains(p, i))
+			p->month[i].action = PLAN_NOTHING;
+	}
+	for (unsigned i = 0; i < p->sent_count;) {
+		const struct plan_total *t = &p->sent[i++];
+		if (has_action(p, t, PLAN_REPLACE)
+		    && (has_action(p, t, PLAN_NOTHING) || has_action(p, t, PLAN_ADD))) {
+			set_action(p, t, PLAN_NOTHING);
+			i = 0;
 		}
 	}
-	/* Two different breakdowns of a year could differ by one tablet. */
-	const bool may_break_down = y->due == 12 && all >= TOTAL_HAND_OVERS_MIN
-				    && (y->breakdown == BREAKDOWN_UNSENT
-					|| (y->breakdown == BREAKDOWN_VALID && !rest.has_news));
-	plan.sends_rest = sends_rest(y, &rest, may_break_down && y->breakdown == BREAKDOWN_UNSENT);
-	plan.has_breakdown = plan.sends_rest && may_break_down;
-	if (plan.sends_rest)
-		describe_total(&plan, y, plan.rest);
-	return plan;
+}
+
+static void assign_replacements(struct totals_plan *p)
+{
+	for (const struct plan_total *t = p->sent; t < p->sent + p->sent_count; t++) {
+		if (p->has_consent || !totals_replace(p, t))
+			continue;
+		p->total_count++;
+		for (unsigned i = 0; i < t->count; i++)
+			p->month[t->month[i]].total = p->total_count;
+	}
+}
+
+/* The newest months come first, so that old ones without a countable hand-over block nothing. */
+static void assign_rest(struct totals_plan *p)
+{
+	struct plan_total rest = {};
+	uint64_t countable = 0;
+	for (unsigned i = p->month_count; i-- > 0 && rest.count < TOTAL_MONTHS_MAX;) {
+		const struct plan_month *m = &p->month[i];
+		if (m->action != PLAN_ADD || m->total || !m->counted)
+			continue;
+		rest.month[rest.count++] = (uint16_t)i;
+		countable += m->countable;
+	}
+	if (!rest.count || (countable < TOTAL_HAND_OVERS_MIN && !p->is_last))
+		return;
+	p->total_count++;
+	for (unsigned i = 0; i < rest.count; i++)
+		p->month[rest.month[i]].total = p->total_count;
+}
+
+void totals_assign(struct totals_plan *p)
+{
+	keep_needed_totals(p);
+	assign_replacements(p);
+	for (struct plan_month *m = p->month; m < p->month + p->month_count; m++) {
+		const bool is_large = m->action == PLAN_ADD && m->countable >= TOTAL_HAND_OVERS_MIN;
+		if (!m->total && (is_large || m->action == PLAN_REPLACE))
+			m->total = ++p->total_count;
+	}
+	assign_rest(p);
+	for (struct plan_month *m = p->month; m < p->month + p->month_count; m++)
+		m->action = m->total ? m->action : PLAN_NOTHING;
+}
+
+bool totals_have_few(const struct totals_plan *p)
+{
+	for (const struct plan_month *m = p->month; m < p->month + p->month_count; m++) {
+		if (m->total && (m->countable < TOTAL_HAND_OVERS_MIN || m->valid || m->withdrawn))
+			return true;
+	}
+	return false;
 }

@@ -1,60 +1,63 @@
 /*
- * Decides which totals of a year a workshop sends. Pure.
+ * Decides which totals a workshop sends. Pure.
  *
- * The decision uses only numbers that hubs can read in the log, so it reveals nothing. A month is
- * covered either by a total of its own, or by the total of the rest of its year. A new total of the
- * rest replaces the earlier one, and the totals of the months that have changed.
+ * By default, a total has at least ten hand-overs that can count in I03, and none that an earlier
+ * total has had. No difference between two totals then shows a household, and a new total never
+ * widens a range. With the workshop's consent, each month that is not exact gets a total of its
+ * own, which replaces the earlier ones.
  */
 #ifndef TRAC_COUNTING_TOTALS_PLAN_H
 #define TRAC_COUNTING_TOTALS_PLAN_H
 
 #include <stdint.h>
 
-/* No total, and no difference of two totals, covers fewer hand-overs. */
 #define TOTAL_HAND_OVERS_MIN 10
+#define TOTAL_MONTHS_MAX 32
 
-enum month_cover {
-	COVER_NONE,
-	COVER_ALONE,
-	COVER_REST,
-	COVER_DETAILED, /* a monthly report of 1.6.0 or earlier, which states no changes */
+enum plan_action {
+	PLAN_NOTHING,
+	PLAN_ADD,     /* A new total gets the hand-overs that no earlier one has had. */
+	PLAN_REPLACE, /* A new total gets all of them, and the earlier ones are withdrawn. */
 };
 
-/* All numbers are of private hand-overs. */
 struct plan_month {
-	uint64_t logged, changes; /* in the log now */
-	uint64_t counted;         /* those of `logged` whose details are not lost */
-	uint64_t renewed;         /* those of `counted` that are new or changed since the total */
-	enum month_cover cover;
-	uint64_t covered, seen; /* `counted` and `changes` at the time of the total */
-	bool lacks_readers;     /* a hub cannot read the total */
-	bool is_early;          /* the total was sent before the month was due */
+	bool is_due;
+	uint64_t waiting, withdrawn; /* as a hub counts them */
+	uint64_t valid;              /* hand-overs that its totals still cover */
+	bool may_differ;             /* Even as many hand-overs as they have may be other ones. */
+
+	enum plan_action action;
+	/* The caller counts the hand-overs of the action, without those whose details are lost. */
+	uint64_t counted, countable;
+	unsigned total; /* the number of its new total, from 1; or 0 */
 };
 
-struct plan_year {
-	struct plan_month month[12];
-	unsigned due;   /* the number of months that are due */
-	bool is_forced; /* by trac indicators send, or by a retirement */
-	/* The rows by type of device, type of donor and origin. */
-	enum { BREAKDOWN_UNSENT, BREAKDOWN_VALID, BREAKDOWN_WITHDRAWN } breakdown;
-	bool lacks_readers; /* a hub cannot read the total of the rest */
+/* A total that is in force. */
+struct plan_total {
+	unsigned count;
+	uint16_t month[TOTAL_MONTHS_MAX]; /* indexes in the plan */
+	bool is_unread;   /* A hub cannot read it, and the workshop cannot repeat it. */
+	bool is_obsolete; /* It is a report of 1.6.0 or earlier, which states no changes. */
 };
 
-/* The masks have a bit for each month. */
 struct totals_plan {
-	unsigned alone, rest;
-	bool sends_rest, has_breakdown;
-	bool is_few;       /* A total adds or changes fewer than TOTAL_HAND_OVERS_MIN hand-overs. */
-	uint64_t added;    /* the hand-overs that the planned totals add */
-	unsigned replaced; /* the number of months whose totals they change */
+	bool has_consent;
+	bool is_last; /* The workshop retires, so no later hand-over can complete a small total. */
+	unsigned month_count, sent_count;
+	struct plan_month *month;
+	struct plan_total *sent;
+	unsigned total_count; /* of new totals */
 };
 
-/* Returns how many of the hand-overs that a total covers may no longer count as it says. */
+/* Returns how many of the hand-overs that totals cover may no longer count as these say. */
 uint64_t coverage_withdrawn(uint64_t logged, uint64_t covered, uint64_t changes, uint64_t seen);
-/* Sets `counted` and `renewed` to their upper bounds, which need no private data. */
-void totals_estimate(struct plan_month *m);
-/* Returns the hand-overs that a new total of the month would add, change or withdraw. */
-uint64_t totals_count_waiting(const struct plan_month *m);
-struct totals_plan totals_plan(const struct plan_year *y);
+/* Sets the action of each month. */
+void totals_choose(struct totals_plan *p);
+/* Assigns the counted months to new totals. The action of the others becomes PLAN_NOTHING. */
+void totals_assign(struct totals_plan *p);
+/* Returns true if the plan withdraws that total. */
+bool totals_replace(const struct totals_plan *p, const struct plan_total *t);
+/* Returns true if a new total, or its difference from an earlier one, may be small. */
+bool totals_have_few(const struct totals_plan *p);
 
 #endif

@@ -30,13 +30,14 @@
 /* An event and its place in a log. history_compute() sets the last five members. */
 struct life_input {
 	const Trac__Event *event;
-	const char *author; /* member name */
-	unsigned epoch;     /* of the author's log, from 1 */
-	uint64_t index;     /* in that log */
-	bool valid;         /* false if the event is only shown, as after a revocation */
-	bool is_by_hub;     /* for an identity link: The author is a hub or the authority. */
-	bool is_revoked;    /* The author has since left the network. */
-	bool lacks_report;  /* The author does not have the report that the event cites. */
+	const char *author;   /* member name */
+	unsigned epoch;       /* of the author's log, from 1 */
+	uint64_t index;       /* in that log */
+	bool valid;           /* false if the event is only shown, as after a revocation */
+	bool is_by_hub;       /* for an identity link: The author is a hub or the authority. */
+	bool is_by_authority; /* for a total that is declared for another member */
+	bool is_revoked;      /* The author has since left the network. */
+	bool lacks_report;    /* The author does not have the report that the event cites. */
 	bool has_lot_code; /* The log has a code for its lot, which the reader may have replaced. */
 	bool has_unsure_order; /* It is placed before work of its day that was recorded earlier. */
 	int64_t shift_ms;      /* moves an event without a time of day within its day */

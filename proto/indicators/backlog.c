@@ -28,6 +28,11 @@ static uint64_t least(uint64_t a, uint64_t b)
 	return a < b ? a : b;
 }
 
+static uint64_t excess(uint64_t a, uint64_t b)
+{
+	return a > b ? a - b : 0;
+}
+
 /* --- the calendar of reports --- */
 
 unsigned report_last_due_month(int64_t now_ms)
@@ -78,14 +83,18 @@ static struct backlog_item *find_or_add(struct backlog *b, const struct backlog_
 	return &b->item[b->count++];
 }
 
+/* A total loses only the hand-overs that were withdrawn after it. */
 static void add_destination(struct backlog *b, struct backlog_item key,
 			    const struct contribution *cell)
 {
 	const struct backlog_item *month = find(b, &key);
-	const uint64_t withdrawn = month ? least(month->counts.withdrawn, cell->number) : 0;
+	const uint64_t all = month ? month->counts.withdrawn : 0;
+	const uint64_t withdrawn = least(excess(all, cell->amount), cell->number);
 	memcpy(key.destination, cell->destination, sizeof key.destination);
-	if (withdrawn)
-		find_or_add(b, &key)->counts.withdrawn += withdrawn;
+	if (withdrawn) {
+		struct backlog_counts *to = &find_or_add(b, &key)->counts;
+		to->withdrawn = least(to->withdrawn + withdrawn, all);
+	}
 }
 
 static struct backlog_item key_of_cell(const struct contribution *cell)
@@ -96,43 +105,68 @@ static struct backlog_item key_of_cell(const struct contribution *cell)
 	return key;
 }
 
-static void add_to_month(struct backlog_item *to, const struct contribution *cell)
+uint64_t backlog_covered(const struct backlog_item *at)
 {
-	if (cell->detail < COVERAGE_MONTHLY) {
-		to->counts.kept += cell->number;
-		to->counts.hides_prices |= cell->detail == COVERAGE_KEPT_PRICE;
-	} else if (cell->detail == COVERAGE_MONTHLY) {
-		to->covered += cell->number;
-	} else if (cell->detail == COVERAGE_YEARLY) {
-		to->counts.yearly += cell->number;
-	} else if (cell->detail == COVERAGE_CHANGED) {
-		to->changes += cell->number;
-	} else if (cell->detail == COVERAGE_SEEN) {
-		to->seen += cell->amount;
-	} else if (cell->detail == COVERAGE_CARRIED) {
-		to->carried += cell->number;
-	} else {
-		to->covered += cell->number;
-		to->counts.summed += cell->number;
-		to->total_month = (uint16_t)MONTH_NUMBER(to->month / 12,
-							 1 + cell->detail - COVERAGE_TOTAL);
-	}
+	return at->sum[COVERAGE_RETAINED].number + at->sum[COVERAGE_TOTAL].number
+	       + at->sum[COVERAGE_UNCHECKED].number;
+}
+
+/* An event of another member can decide whether a hand-over counts in I03, for example by the type
+ * of its device. The workshop may not have had that event. */
+static void count_foreign_changes(struct backlog_item *at)
+{
+	struct backlog_counts *c = &at->counts;
+	const uint64_t shared = at->sum[COVERAGE_SHARED].number, covered = backlog_covered(at);
+	const uint64_t now = at->sum[COVERAGE_COUNTABLE].number;
+	const uint64_t then = excess(at->sum[COVERAGE_COUNTED].number, c->withdrawn);
+	if (!covered || at->sum[COVERAGE_COMPARED].number != covered)
+		return;
+	uint64_t lost = excess(then + c->unattributed, now);
+	uint64_t gained = excess(now, then + c->unattributed);
+	if (!c->withdrawn && !c->unattributed && now == then
+	    && at->sum[COVERAGE_COUNTABLE].amount != at->sum[COVERAGE_COUNTED].amount)
+		lost = gained = shared;
+	c->withdrawn = least(c->withdrawn + least(lost, shared), covered);
+	c->unattributed = least(c->unattributed + least(gained, shared), c->kept);
+}
+
+static void count_month(struct backlog_item *at)
+{
+	const uint64_t covered = backlog_covered(at), untyped = at->sum[COVERAGE_UNTYPED].number;
+	const uint64_t seen = at->sum[COVERAGE_TOTAL].amount;
+	const bool states_changes = at->sum[COVERAGE_TOTAL].number > 0;
+	struct backlog_counts *c = &at->counts;
+	*c = (struct backlog_counts){
+		.kept = at->sum[COVERAGE_KEPT].number + at->sum[COVERAGE_KEPT_PRICE].number,
+		.retained = at->sum[COVERAGE_RETAINED].number,
+		.summed = covered - at->sum[COVERAGE_RETAINED].number,
+		.unplaced = at->sum[COVERAGE_UNPLACED].amount,
+		.unlisted = at->sum[COVERAGE_UNPLACED].number,
+		.hides_prices = at->sum[COVERAGE_KEPT_PRICE].number > 0,
+	};
+	c->untyped = least(untyped, c->unplaced);
+	c->left_out = excess(c->unlisted, at->sum[COVERAGE_COUNTED].number);
+	c->withdrawn = coverage_withdrawn(c->kept, covered,
+					  states_changes ? at->sum[COVERAGE_CHANGED].number : seen,
+					  seen);
+	c->unattributed = c->kept + c->withdrawn - covered;
+	count_foreign_changes(at);
+	const uint64_t most = covered ? c->unattributed
+				      : at->sum[COVERAGE_COUNTABLE].number + untyped;
+	c->countable = excess(least(c->unattributed, most), at->sum[COVERAGE_DECLARED].number);
 }
 
 void backlog_add_cell(struct backlog *b, const struct contribution *cell)
 {
 	const struct backlog_item key = key_of_cell(cell);
-	if (cell->detail == COVERAGE_DESTINATION) {
+	if (cell->detail >= COVERAGE_DESTINATION) {
 		add_destination(b, key, cell);
 		return;
 	}
 	struct backlog_item *to = find_or_add(b, &key);
-	struct backlog_counts *c = &to->counts;
-	add_to_month(to, cell);
-	/* Only a total states the changes that it includes. */
-	c->withdrawn = coverage_withdrawn(c->kept, to->covered,
-					  to->total_month ? to->changes : to->seen, to->seen);
-	c->unattributed = c->kept + c->withdrawn - to->covered;
+	to->sum[cell->detail].number += cell->number;
+	to->sum[cell->detail].amount += cell->amount;
+	count_month(to);
 }
 
 bool workshop_is_silent(int64_t last_ms, int64_t now_ms)
@@ -162,7 +196,7 @@ void backlog_add_fork(struct backlog *b, const char *structure, const char *depa
 
 static bool is_open(const struct backlog_counts *c)
 {
-	return c->unattributed || c->withdrawn || c->is_silent;
+	return c->unattributed || c->withdrawn || c->untyped || c->is_silent;
 }
 
 void backlog_drop_reported(struct backlog *b)
@@ -170,7 +204,7 @@ void backlog_drop_reported(struct backlog *b)
 	unsigned count = 0;
 	for (unsigned i = 0; i < b->count; i++) {
 		const struct backlog_item *at = &b->item[i];
-		if (is_open(&at->counts) || at->carried || at->total_month > at->month)
+		if (is_open(&at->counts))
 			b->item[count++] = *at;
 	}
 	b->count = count;
@@ -197,56 +231,32 @@ static bool is_selected(const struct backlog_item *at, const struct backlog_scop
 static void counts_add(struct backlog_counts *to, const struct backlog_counts *c)
 {
 	to->kept += c->kept;
-	to->yearly += c->yearly;
 	to->summed += c->summed;
+	to->retained += c->retained;
 	to->unattributed += c->unattributed;
+	to->countable += c->countable;
 	to->withdrawn += c->withdrawn;
+	to->untyped += c->untyped;
+	to->unplaced += c->unplaced;
+	to->unlisted += c->unlisted;
+	to->left_out += c->left_out;
 	to->hides_prices |= c->hides_prices;
 	to->is_silent |= c->is_silent;
 	to->is_forked |= c->is_forked;
 }
 
-/* The total of several months counts in the last of them. A selection without that month lacks all
- * their hand-overs, and one with it has too many unless it has those months too. */
 struct backlog_counts backlog_select(const struct backlog *b, const struct backlog_scope *scope)
 {
 	struct backlog_counts all = { 0 }, at_destination = { 0 };
-	uint64_t carried = 0, pooled = 0;
 	for (unsigned i = 0; i < b->count; i++) {
 		const struct backlog_item *at = &b->item[i];
-		if (!is_selected(at, scope))
-			continue;
-		struct backlog_counts counts = at->counts;
-		carried += at->carried;
-		if (scope->to && at->total_month > scope->to) {
-			counts.unattributed = counts.kept;
-			counts.withdrawn = 0;
-		} else if (at->total_month > at->month) {
-			pooled += at->covered;
-		}
-		counts_add(*at->destination ? &at_destination : &all, &counts);
+		if (is_selected(at, scope))
+			counts_add(*at->destination ? &at_destination : &all, &at->counts);
 	}
 	const char *place = scope->destination;
 	if (place && *place && strcmp(place, AREA_COUNTRY) != 0 && !b->lacks_destinations)
 		all.withdrawn = least(all.withdrawn, at_destination.withdrawn);
-	all.withdrawn += carried - least(carried, pooled);
 	return all;
-}
-
-int64_t backlog_due_ms(const struct backlog *b, const struct backlog_scope *scope, int64_t now_ms)
-{
-	unsigned last = 0;
-	for (const struct backlog_item *at = b->item; at && at < b->item + b->count; at++) {
-		if ((!at->counts.unattributed && !at->counts.withdrawn) || *at->destination
-		    || !is_selected(at, scope))
-			continue;
-		const bool goes_alone = !at->covered && at->counts.kept >= TOTAL_HAND_OVERS_MIN;
-		const unsigned month = goes_alone ? at->month : MONTH_NUMBER(at->month / 12u, 12);
-		if (month <= report_last_due_month(now_ms))
-			return 0;
-		last = month > last ? month : last;
-	}
-	return last ? report_due_ms(last) : 0;
 }
 
 /* --- the summary --- */
@@ -256,7 +266,8 @@ static void summarize(const struct backlog *b, unsigned last, struct backlog *ou
 	for (unsigned i = 0; i < b->count; i++) {
 		const struct backlog_item *at = &b->item[i];
 		struct backlog_item key = { at->month, .counts.is_silent = at->counts.is_silent };
-		if (!is_open(&at->counts) || at->month < PUBLIC_FIRST_MONTH || at->month > last
+		if ((!is_open(&at->counts) && !at->counts.left_out)
+		    || at->month < PUBLIC_FIRST_MONTH || at->month > last
 		    || (*at->destination && out->lacks_destinations))
 			continue;
 		memcpy(key.destination, at->destination, sizeof key.destination);
@@ -284,6 +295,7 @@ void backlog_write(const struct backlog *b, unsigned last, struct buffer *out)
 		write_text(out, at->counts.is_silent ? at->department : at->destination);
 		write_u32(out, (uint32_t)least(at->counts.unattributed, UINT32_MAX));
 		write_u32(out, (uint32_t)least(at->counts.withdrawn, UINT32_MAX));
+		write_u32(out, (uint32_t)least(at->counts.left_out, UINT32_MAX));
 	}
 	backlog_clear(&summary);
 }
@@ -298,6 +310,7 @@ void backlog_read(struct reader *in, struct backlog *b)
 			  sizeof at.department);
 		at.counts.unattributed = read_u32(in);
 		at.counts.withdrawn = read_u32(in);
+		at.counts.left_out = read_u32(in);
 		ARRAY_MORE(b->item, b->count, b->room);
 		b->item[b->count++] = at;
 	}

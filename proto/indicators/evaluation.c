@@ -2,7 +2,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "proto/calendar/civil.h"
 #include "proto/indicators/internal.h"
 
 static bool is_asked(const struct evaluation *e, const struct figure *g)
@@ -68,6 +67,15 @@ static const struct figure_group *find_total(const struct indicator_query *q,
 	return g;
 }
 
+static bool is_by_device(const struct indicator_query *q)
+{
+	for (unsigned i = 0; i < q->by_count; i++) {
+		if (q->by[i] == TRAC__GROUP_BY__BY_TYPE)
+			return true;
+	}
+	return indicator_query_along(q) & ALONG_ORIGIN;
+}
+
 int evaluation_finish(struct evaluation *e, struct fault *f)
 {
 	const struct figures_query *s = &e->query->cells;
@@ -75,11 +83,12 @@ int evaluation_finish(struct evaluation *e, struct fault *f)
 		.scope = { s->from_month, s->to_month, .area = text_or_null(s->area),
 			   .structure = text_or_null(s->structure),
 			   .destination = text_or_null(s->destination) },
-		.has_origin = *s->origin != '\0',
 		.by_count = e->query->by_count,
 		.by = e->query->by,
+		.is_by_device = is_by_device(e->query),
 	};
 	unsigned totals = 0;
+	e->declared = e->ranges ? ranges_finish(e->ranges) : 0;
 	const struct figure_group *total = e->total ? figure_sum_finish(e->total, &totals, f)
 						    : NULL;
 	e->group = e->total && !total ? NULL : figure_sum_finish(e->sum, &e->group_count, f);
@@ -89,7 +98,6 @@ int evaluation_finish(struct evaluation *e, struct fault *f)
 	e->along = indicator_query_along(e->query);
 	breakdown_prepare(&how, &e->backlog);
 	e->open = backlog_select(&e->backlog, &how.scope);
-	e->due_ms = backlog_due_ms(&e->backlog, &how.scope, e->frame.today * DAY_MS);
 	if (e->query->omits_statuses) /* Each group would read the whole backlog. */
 		return 0;
 	for (unsigned i = 0; i < e->group_count; i++) {
@@ -109,18 +117,22 @@ bool evaluation_row(const struct evaluation *e, const struct figure *g, unsigned
 	const uint64_t *measure = e->group[group].measure;
 	if (e->along & ~g->narrowed || !is_asked(e, g))
 		return false;
-	out->numerator = measure[g->numerator];
-	out->denominator = g->target ? g->target : measure[g->denominator];
-	out->value = figure_qualify(g, measure, &e->of_group[group]);
-	const bool may_grow = out->value.unattributed || figure_lacks_situations(g, measure);
-	const bool is_awaited = !e->query->omits_awaited && may_grow
-				&& measure[MEASURE_DISTRIBUTED];
+	*out = figure_qualify(g, &e->group[group], &e->of_group[group]);
+	const struct group_backlog *of = &e->of_group[group];
+	const bool may_grow = out->value.at_most == NO_UPPER_END
+				      ? out->value.unattributed
+						|| out->value.status == FIGURE_AT_LEAST
+				      : out->value.at_most > 0;
+	/* A party may be a donor, and a public may be that of a request. */
+	const bool is_of_users = !(of->has_party || of->has_public) || measure[MEASURE_DISTRIBUTED];
+	const bool is_awaited = !e->query->omits_awaited && may_grow && is_of_users;
 	return e->query->by_count == 0
 	       || (!g->target && (out->numerator || out->denominator || is_awaited));
 }
 
 void evaluation_clear(struct evaluation *e)
 {
+	ranges_destroy(e->ranges);
 	figure_sum_destroy(e->sum);
 	figure_sum_destroy(e->total);
 	backlog_clear(&e->backlog);

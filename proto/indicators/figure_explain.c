@@ -18,15 +18,22 @@ bool figure_counts(const struct figure *g, const struct contribution *c, int64_t
 		   uint64_t *value)
 {
 	uint64_t measure[MEASURE_COUNT] = { 0 };
-	if (!(figure_source(g) & 1u << c->counter))
+	const unsigned source = figure_source(g);
+	const unsigned totals = source & 1u << COUNT_STATED ? RANGE_COUNTERS : 0;
+	if (!((source | totals) & 1u << c->counter))
 		return false;
 	if (g->unit == UNIT_DAYS) {
 		*value = c->counter == COUNT_STOCK ? stock_days(c, today) : c->detail;
 		return true;
 	}
-	/* of a stated sum only what no device tells, and only once */
-	const bool is_breakdown = !c->public && (c->device_type || c->donor_type || *c->origin);
-	if (c->counter == COUNT_STATED && (is_breakdown || c->detail < STATED_SEEN))
+	if (c->counter == COUNT_TOTAL || c->counter == COUNT_POOLED) {
+		const int rule = range_rule_of(g->numerator);
+		*value = c->number;
+		return rule >= 0 && range_rule[rule].base == range_rule[rule].selected
+		       && stated_only(g) && c->detail == range_rule[rule].column;
+	}
+	/* of a stated sum only what no device tells */
+	if (c->counter == COUNT_STATED && !stated_only(g))
 		return false;
 	measure_cell(c, carbon_factor(c->device_type, c->month, NULL), measure);
 	*value = measure[g->numerator];

@@ -110,14 +110,6 @@ unsigned figure_source(const struct figure *g)
 	return all & (OF(DISTRIBUTED) | OF(NEED)) ? all | OF(STATED) : all;
 }
 
-bool stated_only(const struct figure *g)
-{
-	unsigned i = STATED_SEEN;
-	while (i < STATED_COUNT && stated_measure[i] != g->numerator)
-		i++;
-	return i < STATED_COUNT;
-}
-
 const char *unit_name(enum unit u)
 {
 	static const char *const name[UNIT_COUNT_OF_UNITS] = {

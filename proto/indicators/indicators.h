@@ -3,8 +3,8 @@
  *
  * An indicator, which the code calls a figure, is one measure or the ratio of two. A question
  * selects cells and groups them. A sum computes the measures of each group exactly, including
- * medians, and whatever the order of the cells. The backlog tells what the cells still lack, and
- * so decides the status. counters_evaluate() carries out these steps on a store.
+ * medians, and whatever the order of the cells. Totals of households give ranges, and the backlog
+ * tells what these still lack. counters_evaluate() carries out these steps on a store.
  */
 #ifndef TRAC_PROTO_INDICATORS_H
 #define TRAC_PROTO_INDICATORS_H
@@ -62,7 +62,7 @@ bool stated_only(const struct figure *g);
  * its situation or a price. `by_party`: it is broken down by party. */
 bool figure_reveals_households(const struct figure *g, bool by_party);
 
-enum { SOURCE_STRUCTURES = 1 << 20, SOURCE_PARTIES = 1 << 21, SOURCE_DAYS = 1 << 22 };
+enum { SOURCE_STRUCTURES = 1 << 28, SOURCE_PARTIES = 1 << 29, SOURCE_DAYS = 1 << 30 };
 /* Returns the counters that an indicator reads, as bits, and whether it distinguishes workshops,
  * parties or numbers of days. */
 unsigned figure_source(const struct figure *g);
@@ -99,6 +99,8 @@ struct figures_query {
 	char agreement[2][AGREEMENT_KEY_MAX + 1];
 };
 bool figures_asked(const struct figures_query *q, const struct contribution *c);
+/* Returns true if the selection includes the workshop of the cell. */
+bool figures_asked_of(const struct figures_query *q, const struct contribution *c);
 
 struct indicator_query {
 	struct figures_query cells;
@@ -130,13 +132,18 @@ int64_t report_due_ms(unsigned month);
 
 struct backlog_counts {
 	uint64_t kept;         /* hand-overs whose details are not in a log */
-	uint64_t yearly;       /* those of them that the breakdown of a year covers */
 	uint64_t summed;       /* those of them in a total, which has no rows by public */
+	uint64_t retained;     /* those of them in the sums of deleted households */
 	uint64_t unattributed; /* those of them that no total covers as they are now */
-	uint64_t withdrawn;    /* in a total, but undone or changed since, or of other months */
-	bool hides_prices;     /* the mode and the price are not in the log either */
-	bool is_silent;        /* Events may be missing, because of silence or of a fork. */
-	bool is_forked;        /* Events are omitted, because they are in doubt after a fork. */
+	uint64_t countable;    /* at most so many of these can add to I03 */
+	uint64_t withdrawn;    /* in a total, but undone or changed since */
+	/* Hand-overs of totals that may have gone to any destination: those without a type, all
+	 * that cannot count in I03, and those of which only I03 is listed by destination. */
+	uint64_t untyped, unplaced, unlisted;
+	uint64_t left_out; /* the unlisted ones that cannot count in I03 */
+	bool hides_prices; /* the mode and the price are not in the log either */
+	bool is_silent;    /* Events may be missing, because of silence or of a fork. */
+	bool is_forked;    /* Events are omitted, because they are in doubt after a fork. */
 };
 
 /* One month of a workshop. A silent item applies to all later months too. An item with a
@@ -145,11 +152,13 @@ struct backlog_item {
 	uint16_t month;
 	char department[4], destination[4], structure[MEMBER_NAME_MAX + 1];
 	struct backlog_counts counts;
-	uint64_t covered;       /* the hand-overs that its total or report had */
-	uint64_t changes, seen; /* COVERAGE_CHANGED now, and at the time of the total */
-	uint64_t carried;       /* COVERAGE_CARRIED */
-	uint16_t total_month;   /* in which its total counts; 0 without a total */
+	struct {
+		uint64_t number, amount;
+	} sum[COVERAGE_DESTINATION]; /* of its cells */
 };
+
+/* Returns the number of hand-overs that totals or retained sums have of that month. */
+uint64_t backlog_covered(const struct backlog_item *at);
 
 /* All zeros is an empty backlog. */
 struct backlog {
@@ -179,10 +188,6 @@ struct backlog_scope {
 };
 struct backlog_counts backlog_select(const struct backlog *b, const struct backlog_scope *scope);
 
-/* Returns the earliest day on which the totals that a selection lacks can all be sent. Returns 0 if
- * it lacks none, or if that day has passed. */
-int64_t backlog_due_ms(const struct backlog *b, const struct backlog_scope *scope, int64_t now_ms);
-
 /* Writes a summary of the months from 2000 to `last`, without the names of workshops. */
 void backlog_write(const struct backlog *b, unsigned last, struct buffer *out);
 /* Reads a summary. Sets in->failed if it is malformed. Clear b in any case. */
@@ -197,17 +202,19 @@ const char *figure_status_name(enum figure_status status);
 /* The same for French spreadsheets. */
 const char *figure_status_french(enum figure_status status);
 
+#define NO_UPPER_END UINT64_MAX
+
 struct qualified {
 	enum figure_status status;
 	uint64_t number;       /* the counted number, without hand-overs that may be withdrawn */
 	uint64_t unattributed; /* hand-overs that may belong to it once they are reported */
+	uint64_t at_most;      /* or NO_UPPER_END */
 };
 
 /* Why a counted number may differ from the true one. */
 struct figure_doubts {
 	uint64_t unattributed, withdrawn;
 	bool is_partial, is_secret;
-	bool is_unbounded; /* the true value may be lower, as with a share or a median */
 };
 
 struct qualified figure_status_of(uint64_t counted, const struct figure_doubts *d);
@@ -228,11 +235,14 @@ struct qualified public_number_qualify(const struct public_number *n, const stru
 
 /* A term is what a cell adds to one measure, to one day of a histogram, or to the cells that name
  * one party. Terms with the same key add up modulo 2^64, so a list of terms can replace any cells
- * of one month, département and workshop. The key of a measure is its enum measure, and all other
- * keys are at least TERM_FIRST_POINT. MEASURE_NONE counts the cells with activity. */
+ * of one month, département and workshop. The key of a measure is its enum measure. The traits of
+ * private hand-overs and the columns of totals follow. MEASURE_NONE counts the cells with
+ * activity. */
 struct term {
 	uint64_t key, count;
 };
+#define TERM_FIRST_TRAIT ((unsigned)MEASURE_COUNT)
+#define TERM_FIRST_COLUMN (TERM_FIRST_TRAIT + TRAIT_COUNT)
 #define TERM_FIRST_POINT 128
 #define CELL_TERMS_MAX (MEASURE_COUNT + 2)
 /* Writes the terms of a change of a cell, and returns their number. `presence` is 1 if the change
@@ -244,10 +254,17 @@ unsigned cell_terms(const struct contribution *c, int presence, struct term out[
 /* The number of sums that a workshop may choose not to record, such as its costs. */
 #define OPTIONAL_SUMS 4
 
+/* The number of measures to which totals add a range. */
+#define RANGED_MEASURES 27
+
 struct figure_group {
-	char name[GROUP_NAME_SIZE]; /* such as "2026-03|31"; "" without dimensions */
-	uint64_t measure[MEASURE_COUNT];
-	bool has_activity; /* more than reports, weights and lapsed declarations */
+	char name[GROUP_NAME_SIZE];         /* such as "2026-03|31"; "" without dimensions */
+	uint64_t measure[TERM_FIRST_POINT]; /* by the key of a term; the lower end of a range */
+	struct {
+		uint64_t lower, width;
+	} added[RANGED_MEASURES]; /* by totals */
+	uint64_t in_part;         /* hand-overs of the totals that it has only a part of */
+	bool has_activity;        /* more than reports, weights and lapsed declarations */
 	unsigned active, recording[OPTIONAL_SUMS]; /* numbers of workshops */
 };
 
@@ -280,21 +297,46 @@ void figure_sum_add_terms(struct figure_sum *s, const struct contribution *like,
 const struct figure_group *figure_sum_finish(struct figure_sum *s, unsigned *count,
 					     struct fault *f);
 
+/*
+ * --- ranges ---
+ *
+ * A question selects hand-overs by what the log shows. If a total has n hand-overs, of which k have
+ * a private property and m are selected, between k - (n - m) and the lesser of k and m selected
+ * ones have it.
+ */
+
+/* The counters whose cells a sum needs only for its ranges. */
+#define RANGE_COUNTERS (1U << COUNT_HIDDEN | 1U << COUNT_TOTAL | 1U << COUNT_POOLED)
+
+/* Both arguments are borrowed. */
+struct ranges *ranges_create(const struct indicator_query *q, struct figure_sum *sum);
+void ranges_destroy(struct ranges *r);
+/* Adds any cell of RANGE_COUNTERS of the selected workshops and months. Those of COUNT_POOLED come
+ * first, and continue until ranges_last_month(). */
+void ranges_add_cell(struct ranges *r, const struct contribution *cell);
+/* Returns the last month whose totals are needed, or 0 for all. */
+unsigned ranges_last_month(const struct ranges *r);
+/* Adds the traits and then the columns of a whole month of a workshop, instead of its cells. */
+void ranges_add_month(struct ranges *r, const struct contribution *like, const uint64_t *sums);
+/* Adds the ranges to the sum. Returns the households that the authority has declared in them. */
+uint64_t ranges_finish(struct ranges *r);
+
 /* --- answers --- */
 
 /* A group of an answer, with all that decides its statuses. */
 struct group_backlog {
 	struct backlog_counts counts;
-	bool by_recipient; /* the group is a destination, a public or a prescriber */
-	bool is_remainder; /* of these, the one for which nothing is known */
-	bool by_party;
-	bool is_unresolved;             /* reports are not broken down in this way */
+	/* The group is a destination, a public or a prescriber, and not the one for which nothing
+	 * is known. */
+	bool has_destination, has_public, has_party;
+	bool is_by_device; /* The question depends on the type or the origin of devices. */
 	bool is_partial[OPTIONAL_SUMS]; /* only some of the active workshops record that sum */
 };
 
 struct evaluation {
 	const struct indicator_query *query; /* borrowed */
 	struct figure_sum *sum;
+	struct ranges *ranges;    /* NULL unless an indicator needs totals */
 	struct figure_sum *total; /* by time and place; only if evaluation_needs_total() */
 	struct figure_frame frame;
 	struct backlog backlog;
@@ -304,7 +346,7 @@ struct evaluation {
 	const struct figure_group *group;
 	struct group_backlog *of_group;
 	struct backlog_counts open; /* of the whole selection */
-	int64_t due_ms;             /* see backlog_due_ms() */
+	uint64_t declared;          /* see ranges_finish() */
 	unsigned along;             /* the ALONG_ bits of the question */
 };
 

@@ -69,20 +69,78 @@ unsigned indicator_query_along(const struct indicator_query *q);
 /* The parts of a question that select from the backlog. */
 struct breakdown {
 	struct backlog_scope scope;
-	bool has_origin;
 	unsigned by_count;
 	const Trac__GroupBy *by;
+	bool is_by_device; /* see struct group_backlog */
 };
 
-/* Removes the months that are fully reported, which invalidates `kept` and `yearly`. */
+/* Removes the months that are fully reported, so that only the counts of open ones stay valid. */
 void backlog_drop_reported(struct backlog *b);
 /* Does so if the question allows it, because it makes breakdown_select() faster. */
 void breakdown_prepare(const struct breakdown *how, struct backlog *b);
 struct group_backlog breakdown_select(const struct breakdown *how, const struct backlog *b,
 				      const char *group);
-/* Returns true for a count of low-income households if some recipient's situation is not stated. */
-bool figure_lacks_situations(const struct figure *g, const uint64_t measure[MEASURE_COUNT]);
-struct qualified figure_qualify(const struct figure *g, const uint64_t measure[MEASURE_COUNT],
-				const struct group_backlog *group);
+
+/* --- the measures to which totals add a range --- */
+
+/* clang-format off */
+enum range_kind {
+	RANGE_PRIVATE,    /* a private property */
+	RANGE_FNE,        /* the same, and each incomplete hand-over may have it */
+	RANGE_LOGGED,     /* The log has it, so only a question by destination needs totals. */
+	RANGE_UNSTATED,   /* No total has it, so any of the selected hand-overs may. */
+	RANGE_NOT_FNE,    /* the same, except for those that count in I03 */
+	RANGE_LOCAL,      /* from SUM_HERE_LEAST and SUM_HERE_MOST */
+	RANGE_INCOMPLETE, /* The log counts each private hand-over, until a total has it. */
+	RANGE_SUM,        /* It has no range, and covers only the totals that are selected whole. */
+};
+/* clang-format on */
+
+struct range_rule {
+	enum measure measure;
+	enum range_kind kind;
+	enum total_column column;
+	enum trait base;       /* The column counts only such hand-overs. */
+	enum trait selected;   /* The measure counts only such. */
+	enum total_column old; /* a column of old totals that has the measure itself, or 0 */
+};
+
+extern const struct range_rule range_rule[RANGED_MEASURES];
+/* Returns the index of the rule, or -1. */
+int range_rule_of(enum measure m);
+/* Returns the most that one hand-over adds to the measure. */
+uint64_t range_weight(const struct range_rule *rule);
+
+/* What a group has of one total, for each rule. */
+struct share {
+	int64_t sure[RANGED_MEASURES];     /* hand-overs that are selected, or not of the base */
+	int64_t possible[RANGED_MEASURES]; /* at most so many are selected */
+	int64_t repeated, made_elsewhere;
+	int64_t missing; /* hand-overs of the total that the log no longer has */
+};
+
+/* Adds a month, of which the total covers that many hand-overs. */
+void share_add(struct share *s, unsigned month, uint64_t covered, const uint64_t all[TRAIT_COUNT],
+	       const uint64_t selected[TRAIT_COUNT]);
+
+/* A total, or the rows of one destination in it. */
+struct total_part {
+	int64_t size;          /* of the whole total */
+	int64_t complete;      /* its SUM_COMPLETE */
+	const int64_t *column; /* of the part */
+	bool is_declared;
+};
+
+struct range {
+	int64_t lower, upper;
+};
+
+bool share_is_whole(const struct share *s, const struct total_part *t);
+/* Returns what the selected hand-overs of that part add to the measure of a rule. */
+struct range share_bound(const struct share *s, const struct total_part *t, unsigned rule);
+
+/* Reads an indicator in a group. */
+struct indicator_row figure_qualify(const struct figure *g, const struct figure_group *sums,
+				    const struct group_backlog *group);
 
 #endif

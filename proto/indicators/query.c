@@ -34,12 +34,17 @@ bool area_contains(const char *area, const char *department)
 	}
 }
 
+bool figures_asked_of(const struct figures_query *q, const struct contribution *c)
+{
+	return (!*q->area || area_contains(q->area, c->department))
+	       && (!*q->structure || strcmp(q->structure, c->structure) == 0);
+}
+
 bool figures_asked(const struct figures_query *q, const struct contribution *c)
 {
 	if ((q->from_month && c->month < q->from_month) || (q->to_month && c->month > q->to_month))
 		return false;
-	if ((*q->area && !area_contains(q->area, c->department))
-	    || (*q->origin && strcmp(q->origin, c->origin) != 0)
+	if ((*q->origin && strcmp(q->origin, c->origin) != 0)
 	    || (*q->destination && strcmp(q->destination, c->destination) != 0))
 		return false;
 	if (q->has_agreement && strcmp(q->agreement[0], c->agreement) != 0
@@ -47,7 +52,7 @@ bool figures_asked(const struct figures_query *q, const struct contribution *c)
 		return false;
 	if (q->stated_by && c->counter == COUNT_STATED && strcmp(q->stated_by, c->structure) != 0)
 		return false;
-	return !*q->structure || strcmp(q->structure, c->structure) == 0;
+	return figures_asked_of(q, c);
 }
 
 static unsigned along_dimension(Trac__GroupBy by)

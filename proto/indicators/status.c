@@ -17,12 +17,12 @@ const char *figure_status_french(enum figure_status status)
 
 struct qualified figure_status_of(uint64_t counted, const struct figure_doubts *d)
 {
-	struct qualified q = { FIGURE_EXACT, counted, d->unattributed };
+	struct qualified q = { FIGURE_EXACT, counted, d->unattributed, counted };
 	if (!d->unattributed && !d->withdrawn && !d->is_partial && !d->is_secret)
 		return q;
-	if (!d->is_unbounded)
-		q.number = counted > d->withdrawn ? counted - d->withdrawn : 0;
-	if (q.number > 0 && !d->is_unbounded)
+	q.number = counted > d->withdrawn ? counted - d->withdrawn : 0;
+	q.at_most = NO_UPPER_END;
+	if (q.number > 0)
 		q.status = FIGURE_AT_LEAST;
 	else
 		q.status = d->is_secret ? FIGURE_SECRET : FIGURE_UNKNOWN;

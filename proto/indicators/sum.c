@@ -9,7 +9,7 @@
 
 /* --- terms --- */
 
-static_assert(MEASURE_COUNT <= TERM_FIRST_POINT, "measures come before points");
+static_assert(TERM_FIRST_COLUMN + SUM_COUNT <= TERM_FIRST_POINT, "points come last");
 
 /* A hash loses its highest bits, so that the key cannot wrap around. */
 static struct term term_of(enum point_kind kind, uint64_t value, uint64_t count)
@@ -28,9 +28,26 @@ static enum point_kind donor_kind(const char *party)
 	return POINT_DONOR;
 }
 
+static unsigned write_range_terms(const struct contribution *c, struct term *out)
+{
+	uint64_t trait[TRAIT_COUNT] = { 0 };
+	unsigned count = 0;
+	if (c->counter == COUNT_HIDDEN)
+		traits_add(c, trait);
+	for (unsigned i = 0; i < TRAIT_COUNT; i++) {
+		if (trait[i])
+			out[count++] = (struct term){ TERM_FIRST_TRAIT + i, trait[i] };
+	}
+	if (c->counter == COUNT_TOTAL && c->detail < SUM_COUNT)
+		out[count++] = (struct term){ TERM_FIRST_COLUMN + c->detail, c->number };
+	return count;
+}
+
 static unsigned write_terms(const struct contribution *c, uint64_t presence, bool with_party,
 			    struct term *out)
 {
+	if (RANGE_COUNTERS >> c->counter & 1)
+		return write_range_terms(c, out);
 	const bool is_hand_over = c->counter == COUNT_DISTRIBUTED || c->counter == COUNT_FURTHER;
 	uint64_t measure[MEASURE_COUNT] = { c->counter <= COUNT_STOCK ? presence : 0 };
 	char code[PARTY_MAX + 1];
@@ -98,6 +115,8 @@ void figure_sum_ask(struct figure_sum *s, const struct figure *g)
 	s->asked = true;
 	s->source |= figure_source(g);
 	/* These statuses depend on other measures. */
+	if (s->source & 1u << COUNT_STATED)
+		s->source |= RANGE_COUNTERS | 1u << COUNT_FURTHER | 1u << COUNT_REPEATED;
 	if (g->numerator == MEASURE_WEIGHED_GRAMS)
 		s->source |= 1u << COUNT_DISTRIBUTED | 1u << COUNT_STATED;
 	if (figure_optional_sum(g) >= 0)
@@ -226,9 +245,9 @@ void figure_sum_add_terms(struct figure_sum *s, const struct contribution *like,
 				  point >> POINT_KIND_BITS, t->count);
 		} else if (t->key == MEASURE_NONE) {
 			g->has_activity = true;
-		} else if (t->key < MEASURE_COUNT) {
+		} else {
 			g->measure[t->key] += t->count;
-			if (workshop)
+			if (workshop && t->key < MEASURE_COUNT)
 				workshop->of[kept_of[t->key]] += t->count;
 		}
 	}
@@ -272,6 +291,17 @@ static void never_below_0(uint64_t *sum, unsigned count)
 		sum[i] = (int64_t)sum[i] < 0 ? 0 : sum[i];
 }
 
+/* Raising the lower end of a range leaves its upper end, and what the log has added to it. */
+static void raise_ranges(struct figure_group *g)
+{
+	for (unsigned i = 0; i < RANGED_MEASURES; i++) {
+		const uint64_t lower = g->measure[range_rule[i].measure];
+		const uint64_t raised = (int64_t)lower < 0 ? -lower : 0;
+		g->added[i].lower += raised;
+		g->added[i].width -= raised < g->added[i].width ? raised : g->added[i].width;
+	}
+}
+
 const struct figure_group *figure_sum_finish(struct figure_sum *s, unsigned *count, struct fault *f)
 {
 	if (!s->failed && s->group_count == 0)
@@ -281,8 +311,10 @@ const struct figure_group *figure_sum_finish(struct figure_sum *s, unsigned *cou
 		return NULL;
 	}
 	/* A sum is negative while a report still includes a device that has come back. */
-	for (unsigned i = 0; i < s->group_count; i++)
+	for (unsigned i = 0; i < s->group_count; i++) {
+		raise_ranges(&s->group[i]);
 		never_below_0(s->group[i].measure, MEASURE_COUNT);
+	}
 	for (unsigned i = 0; i < s->structure_count; i++)
 		never_below_0(s->structure[i].of, KEPT_COUNT);
 	figure_finish(s);

@@ -39,7 +39,8 @@ void households_omit_unattributed(struct households *now, const struct backlog *
 			continue;
 		const struct backlog_counts c = backlog_select(b, &year);
 		const uint64_t open =
-			c.unattributed > c.withdrawn ? c.unattributed - c.withdrawn : 0;
+			c.left_out
+			+ (c.unattributed > c.withdrawn ? c.unattributed - c.withdrawn : 0);
 		r->given = r->given > open ? r->given - (uint32_t)open : 0;
 	}
 }

@@ -35,9 +35,9 @@ int counters_evaluate(const struct counters_source *s, const struct indicator_qu
  * snapshot; NULL: all. */
 int64_t coverage_last_recorded(struct txn *t, const struct member *m,
 			       const struct horizon_text *at);
-/* Adds a member's months of that range to a backlog. */
-void coverage_read_member(struct txn *t, const char *member, unsigned first_month,
-			  unsigned last_month, struct backlog *out);
+/* Adds a member's cells of COUNT_COVERAGE to a backlog, except for the details from `end` on. */
+void coverage_read_member(struct txn *t, const char *member, enum coverage end,
+			  struct backlog *out);
 
 /* --- lists of contributions --- */
 

@@ -22,20 +22,36 @@ static bool next_cell(struct cell_walk *w, unsigned to_month, struct contributio
 }
 
 void cells_sum(struct txn *t, const struct figures_query *q, const struct tally *changes,
-	       unsigned counters, struct figure_sum *sum)
+	       unsigned counters, struct figure_sum *sum, struct ranges *ranges)
 {
 	struct contribution cell;
 	struct cell_walk w;
+	counters &= figure_sum_source(sum) & ~(ranges ? 1u << COUNT_POOLED : RANGE_COUNTERS);
 	for (unsigned counter = 1; counter <= COUNTER_LAST; counter++) {
-		if (!(counters & figure_sum_source(sum) & 1u << counter))
+		if (!(counters & 1u << counter))
 			continue;
 		cell_walk_begin(&w, t, changes, (uint8_t)counter, q->from_month);
 		while (next_cell(&w, q->to_month, &cell)) {
-			if (figures_asked(q, &cell))
+			const bool is_of_range = RANGE_COUNTERS & 1u << counter;
+			if (is_of_range && figures_asked_of(q, &cell))
+				ranges_add_cell(ranges, &cell);
+			else if (!is_of_range && figures_asked(q, &cell))
 				figure_sum_add(sum, &cell);
 		}
 		cell_walk_end(&w);
 	}
+}
+
+static void read_pooled_totals(struct txn *t, const struct figures_query *q, struct ranges *ranges)
+{
+	struct contribution cell;
+	struct cell_walk w;
+	cell_walk_begin(&w, t, NULL, COUNT_POOLED, q->from_month);
+	while (next_cell(&w, ranges_last_month(ranges), &cell)) {
+		if (figures_asked_of(q, &cell))
+			ranges_add_cell(ranges, &cell);
+	}
+	cell_walk_end(&w);
 }
 
 static bool summaries_suffice(const struct figures_query *q, const struct tally *changes,
@@ -49,9 +65,9 @@ int figures_sum(struct txn *t, const struct figures_query *q, const struct tally
 		struct figure_sum *sum)
 {
 	if (summaries_suffice(q, changes, sum))
-		summaries_sum(t, q, sum, NULL);
+		summaries_sum(t, q, sum, NULL, NULL);
 	else
-		cells_sum(t, q, changes, ~0u, sum);
+		cells_sum(t, q, changes, ~0u, sum, NULL);
 	return txn_failed(t) ? -1 : 0;
 }
 
@@ -66,22 +82,19 @@ static struct figure_sum *create_sum(const struct evaluation *e, const struct in
 
 /* --- the backlog --- */
 
-void coverage_read_member(struct txn *t, const char *member, unsigned first_month,
-			  unsigned last_month, struct backlog *out)
+void coverage_read_member(struct txn *t, const char *member, enum coverage end, struct backlog *out)
 {
 	const size_t size = strlen(member);
 	struct contribution c;
 	struct cell_walk w;
 	struct span key, value;
-	cell_walk_begin(&w, t, NULL, COUNT_COVERAGE, first_month);
+	cell_walk_begin(&w, t, NULL, COUNT_COVERAGE, 0);
 	while (cell_walk_next(&w, &key, &value)) {
 		/* Most cells are of other members, and are not worth decoding. */
 		if (key.size < CELL_FIXED + size || memcmp(key.data + CELL_FIXED, member, size) != 0
 		    || !cell_read(key, value, &c))
 			continue;
-		if (last_month && c.month > last_month)
-			break;
-		if (c.detail != COVERAGE_DESTINATION && !strcmp(c.structure, member))
+		if (c.detail < end && !strcmp(c.structure, member))
 			backlog_add_cell(out, &c);
 	}
 	cell_walk_end(&w);
@@ -97,7 +110,7 @@ static void read_hand_overs(const struct counters_source *s, const struct figure
 	cell_walk_begin(&w, s->counters, s->changes, COUNT_COVERAGE,
 			s->snapshot ? 0 : q->from_month);
 	while (next_cell(&w, s->snapshot ? 0 : q->to_month, &c)) {
-		if (c.detail < COVERAGE_MONTHLY || !q->stated_by
+		if (c.detail < COVERAGE_TOTAL || !q->stated_by
 		    || !strcmp(q->stated_by, c.structure))
 			backlog_add_cell(out, &c);
 	}
@@ -139,12 +152,18 @@ static void read_workshops(const struct counters_source *s, struct evaluation *e
 static void read_sum_and_backlog(const struct counters_source *s, struct evaluation *e)
 {
 	const struct figures_query *q = &e->query->cells;
-	if (s->snapshot || q->stated_by || !summaries_suffice(q, s->changes, e->sum)) {
-		figures_sum(s->counters, q, s->changes, e->sum);
-		read_hand_overs(s, q, &e->backlog);
-	} else {
-		summaries_sum(s->counters, q, e->sum, &e->backlog);
+	const bool needs_cells = !summaries_suffice(q, s->changes, e->sum);
+	const bool needs_all = needs_cells || s->snapshot || q->stated_by;
+	if (figure_sum_source(e->sum) & RANGE_COUNTERS) {
+		e->ranges = ranges_create(e->query, e->sum);
+		read_pooled_totals(s->counters, q, e->ranges);
 	}
+	if (needs_cells)
+		cells_sum(s->counters, q, s->changes, ~0u, e->sum, e->ranges);
+	else
+		summaries_sum(s->counters, q, e->sum, e->ranges, needs_all ? NULL : &e->backlog);
+	if (needs_all)
+		read_hand_overs(s, q, &e->backlog);
 }
 
 struct fork_reading {

@@ -28,19 +28,19 @@ bool cell_read(struct span key, struct span value, struct contribution *out);
 /* Adds the selected cells to a sum, from the summaries if they suffice. */
 int figures_sum(struct txn *t, const struct figures_query *q, const struct tally *changes,
 		struct figure_sum *sum);
-/* Adds the selected cells of the counters whose bits are set. */
+/* Adds the selected cells of the counters whose bits are set. `ranges` may be NULL. */
 void cells_sum(struct txn *t, const struct figures_query *q, const struct tally *changes,
-	       unsigned counters, struct figure_sum *sum);
+	       unsigned counters, struct figure_sum *sum, struct ranges *ranges);
 
 /* Adds a change of a cell to its summary, with the `presence` of cell_terms(). Without a
  * transaction, summaries begin empty. */
 void summaries_add(struct summaries *s, struct txn *t, const struct contribution *change,
 		   int presence);
-/* Adds the selected summaries to a sum. Unless `open` is NULL, it receives the cells of
- * COUNT_COVERAGE of each month and département in which the totals of a selected workshop do not
- * match its hand-overs. */
+/* Adds the selected summaries to a sum, and to its ranges. `open` receives the cells of
+ * COUNT_COVERAGE of each month and département in which the totals of a selected workshop may not
+ * match its hand-overs. Both may be NULL. */
 void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum,
-		   struct backlog *open);
+		   struct ranges *ranges, struct backlog *open);
 /* Returns true if the store has exactly these summaries. It frees them. */
 bool summaries_match(struct summaries *s, struct txn *t);
 

@@ -19,7 +19,8 @@ static int64_t written_ms(const Trac__Event *e)
 	return e->has_recorded_ms ? e->recorded_ms : e->time_ms;
 }
 
-/* A report that replaces an earlier one is followed by the correction of that one. */
+/* tracd withdraws a total with a correction that has no replacement. In older logs, that correction
+ * follows the total that replaces it. */
 static bool is_by_person(struct txn *t, struct position at, const Trac__Event *e)
 {
 	if (e->body_case != TRAC__EVENT__BODY_CORRECTED || at.index == 0)
@@ -30,7 +31,7 @@ static bool is_by_person(struct txn *t, struct position at, const Trac__Event *e
 				  && before->id.len == id->len
 				  && !memcmp(before->id.data, id->data, id->len);
 	unpack_free(before);
-	return !is_of_report;
+	return id->len > 0 && !is_of_report;
 }
 
 /* The copy of a redacted event has the time of its original, so the search continues after it.

@@ -1,6 +1,6 @@
 /*
  * Maintains and reads the summaries. The key of one has its month, its département, whether it sums
- * monthly reports, and its workshop. Its value is a list of varints: the key and the count of each
+ * COUNT_STATED, and its workshop. Its value is a list of varints: the key and the count of each
  * term, ordered by key. The measures therefore come first, each with a key of one byte.
  */
 #include <stdio.h>
@@ -180,14 +180,15 @@ bool summaries_match(struct summaries *s, struct txn *t)
 	return matches && unmatched == 0;
 }
 
-static void sum_overflowed(struct txn *t, const struct contribution *like, struct figure_sum *sum)
+static void sum_overflowed(struct txn *t, const struct contribution *like, struct figure_sum *sum,
+			   struct ranges *ranges)
 {
 	const unsigned stated = 1u << COUNT_STATED;
 	struct figures_query q = { .from_month = like->month, .to_month = like->month };
 	/* An empty area would select all départements, so the unknown one is listed twice. */
 	snprintf(q.area, sizeof q.area, "%s", *like->department ? like->department : ",");
 	memcpy(q.structure, like->structure, sizeof q.structure);
-	cells_sum(t, &q, NULL, like->counter == COUNT_STATED ? stated : ~stated, sum);
+	cells_sum(t, &q, NULL, like->counter == COUNT_STATED ? stated : ~stated, sum, ranges);
 }
 
 /* Adds the measures with which a summary begins to a group. Returns false if they are damaged. This
@@ -195,7 +196,7 @@ static void sum_overflowed(struct txn *t, const struct contribution *like, struc
 static bool add_measures(struct span value, struct figure_group *g)
 {
 	const uint8_t *at = value.data, *const last = at + value.size - 1;
-	while (at < last && at[0] < MEASURE_COUNT) {
+	while (at < last && at[0] < TERM_FIRST_POINT) {
 		uint64_t *to = &g->measure[at[0]], n = at[1];
 		at += 2;
 		/* Each further byte also subtracts the continuation bit of the one before it. */
@@ -208,26 +209,34 @@ static bool add_measures(struct span value, struct figure_group *g)
 	}
 	g->has_activity |= g->measure[MEASURE_NONE] > 0;
 	g->measure[MEASURE_NONE] = 0;
-	return at > last || (at < last && at[0] >= TERM_FIRST_POINT);
+	return at != last;
 }
 
 /* Adds one summary to a sum. Returns true unless its MEASURE_KEPT is known to be 0, which means
  * that a total covers exactly its hand-overs. */
 static bool sum_one(struct txn *t, const struct contribution *like, struct span value,
-		    struct summary *room, struct figure_sum *sum)
+		    struct summary *room, struct figure_sum *sum, struct ranges *ranges)
 {
+	uint64_t added[TERM_FIRST_POINT - TERM_FIRST_TRAIT];
 	struct figure_group *g = value.size ? figure_group_of(sum, like) : NULL;
 	if (!g) {
 		if (!value.size)
-			sum_overflowed(t, like, sum);
+			sum_overflowed(t, like, sum, ranges);
 		return true;
 	}
 	const uint64_t kept = g->measure[MEASURE_KEPT];
+	memcpy(added, g->measure + TERM_FIRST_TRAIT, sizeof added);
 	if (!(figure_sum_needs_points(sum) ? decode(value, room) : add_measures(value, g)))
 		fail(t);
 	else if (room->count)
 		figure_sum_add_terms(sum, like, room->term, room->count);
-	return g->measure[MEASURE_KEPT] != kept;
+	const bool is_open = g->measure[MEASURE_KEPT] != kept;
+	if (!ranges || like->counter)
+		return is_open;
+	for (unsigned i = 0; i < sizeof added / sizeof *added; i++)
+		added[i] = g->measure[TERM_FIRST_TRAIT + i] - added[i];
+	ranges_add_month(ranges, like, added);
+	return is_open;
 }
 
 /* Adds the cells of COUNT_COVERAGE of one month and département, given as in the keys of cells. */
@@ -247,7 +256,7 @@ static void read_coverage(struct txn *t, const uint8_t place[PLACE_SIZE], struct
 }
 
 void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_sum *sum,
-		   struct backlog *open)
+		   struct ranges *ranges, struct backlog *open)
 {
 	const uint8_t from[] = { ROW_SUMMARY, (uint8_t)(q->from_month >> 8),
 				 (uint8_t)q->from_month };
@@ -274,7 +283,7 @@ void summaries_sum(struct txn *t, const struct figures_query *q, struct figure_s
 			break;
 		if (is_filtered && !figures_asked(q, &like))
 			continue;
-		const bool is_open = sum_one(t, &like, value, &room, sum) && !like.counter;
+		const bool is_open = sum_one(t, &like, value, &room, sum, ranges) && !like.counter;
 		if (!is_open || !open || (last_open && !memcmp(last_open, place, PLACE_SIZE)))
 			continue;
 		read_coverage(t, place, open);

@@ -22,7 +22,7 @@ struct hmac_key *hash_key_open(const char *home, bool creates, struct fault *f);
 /* Hashes an input for one purpose, so that no purpose reveals the results of another: 'a' aliases,
  * 'b' receipts of tokens, 'c' commitments, 'f' files, 'g' gifts, 'h' household sums, 'i' ids, 'k'
  * search keys, 'l' links, 'm' and 's' monthly reports, 'r' recipients, 't' texts in the journal,
- * 'v' the key's check value, 'x' removals, 'R' the first recovery code. */
+ * 'v' the key's check value, 'x' removals, 'R' the first recovery code, 'T' keys of totals. */
 void hash_key_compute(const struct hmac_key *key, char use, const uint8_t in[HASH_KEY_INPUT_SIZE],
 		      uint8_t out[HMAC_SIZE]);
 

@@ -89,6 +89,7 @@ struct settings {
 	unsigned witness_log_count;
 	struct verifier witness_log[WITNESS_LOGS_MAX];   /* logs of others to cosign */
 	unsigned publish_threshold;        /* smaller cells of a publication are hidden */
+	unsigned monthly_totals;           /* 1: it consents to small totals */
 	unsigned move_hand_overs;          /* 1: old ones lose their households in the log */
 };
 

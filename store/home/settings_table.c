@@ -302,6 +302,11 @@ const struct setting settings_table[] = {
 	  "Public counts of low-income households are rounded down to a multiple of this number, "
 	  "and hidden if they are smaller. The authority and all hubs must have the same value",
 	  FAULT_WORDS("a number from 0 to 1000"), NULL, 0, NULL, FIELD(publish_threshold) },
+	{ "monthly_totals", SETTING_CHOICE, "", 1, 1, "no", NULL,
+	  "Whether this workshop sends each month's totals of households alone, however few they "
+	  "are, and again after any change. Its numbers at the hubs are then exact. The operator of "
+	  "a hub can deduce the situation, département and price of single households from them",
+	  FAULT_WORDS("no or yes"), no_yes, 0, NULL, FIELD(monthly_totals) },
 	{ "move_hand_overs", SETTING_CHOICE, "", 1, 1, "no", NULL,
 	  "Whether to remove the household data of earlier hand-overs from this node's log, "
 	  "permanently and on all nodes. The data stays at the workshop, and joins the totals that "

@@ -66,14 +66,6 @@ int counter_forgotten_put(struct private_db *db, int month, struct span sealed, 
 		   SQL_ARGS(sql_int(month), sql_blob(sealed.data, sealed.size)), f);
 }
 
-int counter_forgotten_first(struct private_db *db, unsigned *month, struct fault *f)
-{
-	struct sql_rows r;
-	sql_select(&r, db, "SELECT month FROM counter_forgotten ORDER BY month LIMIT 1", NULL);
-	*month = sql_next(&r) ? (unsigned)sql_column_int(&r, 0) : UINT_MAX;
-	return sql_finish(&r, f);
-}
-
 int counter_block_expire(struct private_db *db, uint64_t block, struct fault *f)
 {
 	return run(db, "UPDATE counter_blocks SET stamp = 0 WHERE block = ? AND stamp <> 0",

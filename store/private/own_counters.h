@@ -25,8 +25,6 @@ int counter_block_put(struct private_db *db, uint64_t block, uint64_t stamp, str
 		      struct fault *f);
 int counter_month_put(struct private_db *db, int month, struct span sealed, struct fault *f);
 int counter_forgotten_put(struct private_db *db, int month, struct span sealed, struct fault *f);
-/* Finds the first month of COUNTER_FORGOTTEN, or UINT_MAX if that table is empty. */
-int counter_forgotten_first(struct private_db *db, unsigned *month, struct fault *f);
 /* Gives a block the stamp 0, which no block of the store has. */
 int counter_block_expire(struct private_db *db, uint64_t block, struct fault *f);
 int counters_delete_all(struct private_db *db, struct fault *f);

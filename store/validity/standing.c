@@ -43,6 +43,13 @@ static bool is_hub(void *ctx, const char *member)
 	return m && m->role != TRAC__ROLE__WORKSHOP;
 }
 
+static bool is_authority(void *ctx, const char *member)
+{
+	const struct standing *s = ctx;
+	const struct member *m = registry_by_name(s->registry, member);
+	return m && m->role == TRAC__ROLE__AUTHORITY;
+}
+
 static bool is_revoked(void *ctx, const char *member)
 {
 	const struct standing *s = ctx;
@@ -70,7 +77,8 @@ struct figures_rules standing_rules(struct standing *s)
 {
 	return (struct figures_rules){
 		.author = author, .ctx = s, .closed = closed, .confirmed = confirmed,
-		.is_hub = is_hub, .is_revoked = is_revoked, .self = s->self,
+		.is_hub = is_hub, .is_authority = is_authority,
+		.is_revoked = is_revoked, .self = s->self,
 	};
 }
 
@@ -100,6 +108,8 @@ void standing_add_event(struct history *h, const struct figures_rules *rules, co
 		.index = index,
 		.valid = is_valid || (is_revoked && event_counts_despite_fork(e)),
 		.is_by_hub = is_link && rules->is_hub && rules->is_hub(rules->ctx, name),
+		.is_by_authority = e->hand_overs && rules->is_authority
+				   && rules->is_authority(rules->ctx, name),
 		.is_revoked = is_revoked,
 	};
 	history_add(h, &input);

@@ -22,6 +22,7 @@ struct figures_rules {
 	bool (*author)(void *ctx, const char *origin, uint64_t index, char *name);
 	void *ctx;
 	bool (*is_hub)(void *ctx, const char *member);
+	bool (*is_authority)(void *ctx, const char *member);
 	bool (*is_revoked)(void *ctx, const char *member);
 	bool (*closed)(void *ctx, const char *origin, struct log_end *end);
 	/* Returns true if a hub has approved that redaction. */

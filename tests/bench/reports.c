@@ -1,4 +1,4 @@
-/* Builds the monthly reports of seeded workshops, in the format of daemon/indicators/reports.c. */
+/* Builds the monthly reports of seeded workshops, as daemon/indicators/sent_totals.c does. */
 #include "tests/bench/reports.h"
 
 #include <stdlib.h>
@@ -20,26 +20,19 @@ static unsigned month_of(unsigned day)
 	return (unsigned)(date.year * 12 + date.month - 1);
 }
 
-/* Replaces the hand-over as the log shows it with the one that includes its household. */
-static void add_hand_over(struct stated *sums, const struct course *course, unsigned month)
+static void add_hand_over(struct total *sums, const struct course *course)
 {
-	struct contribution c = { .counter = COUNT_COVERAGE,
-				  .detail = COVERAGE_KEPT,
-				  .month = (uint16_t)month,
-				  .number = 1 };
-	strncpy(c.department, workshop_department(course->workshop), sizeof c.department - 1);
-	stated_add(sums, &c, -1);
-	c.counter = COUNT_DISTRIBUTED;
-	c.device_type = (uint8_t)course->type;
-	c.detail = DIST_INCOMPLETE;
-	stated_add(sums, &c, -1);
-	course_destination(course, c.destination);
-	c.public = (uint8_t)course_public(course);
-	c.detail = course->solidarity ? DIST_FNE : 0;
-	stated_add(sums, &c, 1);
+	struct private_use use = { .device_type = (uint8_t)course->type };
+	strncpy(use.place.department, workshop_department(course->workshop),
+		sizeof use.place.department - 1);
+	course_destination(course, use.place.destination);
+	use.trait[TRAIT_HIDDEN] = use.trait[TRAIT_COUNTABLE] = 1;
+	use.measure[MEASURE_FNE] = course->solidarity;
+	use.measure[MEASURE_OUT_PUBLIC] = UINT64_MAX;
+	total_add_use(sums, &use);
 }
 
-static void write_sheet(struct stated *sums, const Trac__HandOvers *report,
+static void write_sheet(struct total *sums, const Trac__HandOvers *report,
 			const uint8_t hub[LINK_KEY_SIZE], struct buffer *out)
 {
 	static const uint8_t key[LOCK_KEY_SIZE];
@@ -47,7 +40,7 @@ static void write_sheet(struct stated *sums, const Trac__HandOvers *report,
 	struct buffer body;
 	buffer_init(&body, REPORT_BYTES_MAX);
 	write_u32(&body, 0);
-	stated_write(sums, report, &body);
+	total_write(sums, report, &body);
 	uint8_t *locked = malloc(body.used + LOCK_BYTES);
 	if (body.failed || !locked || seal_make(hub, (struct span){ key, sizeof key }, box) < 0)
 		die("cannot seal a monthly report");
@@ -61,7 +54,7 @@ static void write_sheet(struct stated *sums, const Trac__HandOvers *report,
 	buffer_clear(&body);
 }
 
-static void append_report(struct txn *t, uint32_t log, unsigned month, struct stated *sums,
+static void append_report(struct txn *t, uint32_t log, unsigned month, struct total *sums,
 			  const uint8_t hub[LINK_KEY_SIZE])
 {
 	static uint8_t packed[REPORT_BYTES_MAX];
@@ -77,7 +70,7 @@ static void append_report(struct txn *t, uint32_t log, unsigned month, struct st
 	report.has_month = covered.has_month = covered.has_hand_overs = true;
 	report.month = covered.month = month;
 	covered.department = sums->row->department;
-	covered.hand_overs = (uint32_t)stated_hand_overs(sums, NULL);
+	covered.hand_overs = (uint32_t)total_hand_overs(sums, NULL);
 	report.n_covered = 1;
 	report.covered = &months;
 	buffer_init(&sheet, REPORT_BYTES_MAX);
@@ -94,7 +87,7 @@ static void append_report(struct txn *t, uint32_t log, unsigned month, struct st
 
 void reports_seed(const struct seeding *s, uint64_t events, const uint8_t hub[LINK_KEY_SIZE])
 {
-	static struct stated sums[WORKSHOPS][MONTHS_MAX];
+	static struct total sums[WORKSHOPS][MONTHS_MAX];
 	const unsigned first = month_of(s->country->first_day);
 	char origin[ORIGIN_MAX + 1];
 	struct fault f = { 0 };
@@ -104,7 +97,7 @@ void reports_seed(const struct seeding *s, uint64_t events, const uint8_t hub[LI
 		course_of(s->country, device, &course);
 		const unsigned month = month_of(course.day[EVENTS_PER_DEVICE - 1]);
 		if (course.reused)
-			add_hand_over(&sums[course.workshop][month - first], &course, month);
+			add_hand_over(&sums[course.workshop][month - first], &course);
 	}
 	struct txn *t = txn_begin(s->store, true, &f);
 	for (unsigned w = 0; t && w < WORKSHOPS; w++) {
@@ -112,7 +105,7 @@ void reports_seed(const struct seeding *s, uint64_t events, const uint8_t hub[LI
 		for (unsigned m = 0; m < MONTHS_MAX; m++) {
 			if (sums[w][m].count)
 				append_report(t, log_open(t, origin), first + m, &sums[w][m], hub);
-			stated_clear(&sums[w][m]);
+			total_clear(&sums[w][m]);
 		}
 	}
 	if (!t || txn_commit(t, &f) < 0)

@@ -57,17 +57,32 @@ def live(i):
         tell('made_available', f'2026-{month}-27', serial, **{**given, 'public': 'precarious'})
 
 
-def figures(path, lost=()):
+def figures(path):
     with open(path, encoding='utf-8') as file:
         return {(f['id'], f.get('group')): (f['numerator'], f['denominator'])
-                for f in json.load(file)['figures'] if not f['id'].startswith(tuple(lost))}
+                for f in json.load(file)['figures']}
+
+
+def rows(path):
+    with open(path, encoding='utf-8') as file:
+        return {(f['id'], f.get('group')): f for f in json.load(file)['figures']}
+
+
+def contains(told, truth):
+    if told['status'] == 'unknown':
+        return told['denominator'] is not None
+    value = float(truth['value'] or 0) if truth else 0
+    return float(told['value'] or 0) <= value <= float(told['at_most'] or 0)
 
 
 def compare(home, hub, *by):
-    """Medians and prescribers by household are not stated."""
-    lost = ['I13', 'I24p'] if by[1:] and by[1] not in ('month', 'department') else []
-    home, hub = figures(home, lost), figures(hub, lost)
-    differ = {k: (home.get(k), hub.get(k)) for k in home.keys() | hub.keys() if home.get(k) != hub.get(k)}
+    """The hub's ranges contain the workshop's numbers, and it has the same I03."""
+    home, hub = rows(home), rows(hub)
+    differ = {key: (home.get(key), told) for key, told in hub.items()
+              if not (by and 'destination' in by[1] and told['groups']['destination'] is None)
+              and not contains(told, home.get(key))}
+    differ |= {key: (truth, hub.get(key)) for key, truth in home.items()
+               if key[0] == 'I03' and truth['numerator'] != hub.get(key, {}).get('numerator', 0)}
     print(len(home), differ)
     sys.exit(bool(differ) or len(home) < 30)
 

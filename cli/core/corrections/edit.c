@@ -481,6 +481,24 @@ static struct activity_devices name_subject(const struct target *t, const struct
 	return subject;
 }
 
+/* Returns true if no total of households depends on the changed fields of an event. */
+static bool keeps_totals(json_t *changes)
+{
+	static const char *const unread[] = {
+		"person",    "warranty_months", "charter_signed", "operator",     "lot",
+		"agreement", "donor",           "donor_type",     "acquired",     "origin_commune",
+		"brand",     "model",           "year",           "weight_grams",
+	};
+	unsigned count = 0;
+	for (size_t i = 0; i < json_array_size(changes); i++) {
+		const char *name =
+			json_string_value(json_object_get(json_array_get(changes, i), "field"));
+		for (size_t k = 0; k < sizeof unread / sizeof *unread; k++)
+			count += !strcmp(name, unread[k]);
+	}
+	return count == json_array_size(changes);
+}
+
 static int record_event_edit(struct target *t, const struct correction_request *q,
 			     const struct amendment *a, struct correction_result *r,
 			     struct fault *f)
@@ -499,6 +517,7 @@ static int record_event_edit(struct target *t, const struct correction_request *
 				   json_object_get(json_array_get(r->changes, i), "field")),
 			   f);
 	consent_set_options(&t->batch, &q->consent, q->is_dry_run);
+	t->batch.options.keeps_totals = !a->move && keeps_totals(r->changes);
 	if (send_copy(t, a, entry, id, f) < 0)
 		return -1;
 	json_array_extend(r->warnings, t->batch.result.warnings);

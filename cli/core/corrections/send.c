@@ -394,6 +394,14 @@ static int send_devices(struct edit *e, struct sending *to, struct fault *f)
 	return batch_send(&to->batch, f);
 }
 
+/* These decide which device a hand-over is of, and whether it can count in I03. */
+static bool keeps_totals(const struct edit *e)
+{
+	return !e->changed[EDIT_IMEI] && !e->changed[EDIT_SERIAL] && !e->changed[EDIT_BRAND]
+	       && !e->changed[EDIT_TYPE] && !e->changed[EDIT_SENSITIVITY]
+	       && !e->changed[EDIT_DISKS];
+}
+
 /* Without a commit, this is a dry run. */
 static int send_edit(struct edit *e, const uint8_t id[EVENT_ID_SIZE],
 		     struct activity_commit *commit, struct fault *f)
@@ -404,6 +412,7 @@ static int send_edit(struct edit *e, const uint8_t id[EVENT_ID_SIZE],
 	struct sending *to = malloc(sizeof *to);
 	int rc = batch_open(&to->batch, home, f);
 	consent_set_options(&to->batch, &e->consent, !commit);
+	to->batch.options.keeps_totals = keeps_totals(e);
 	/* Both records of a device that is merged may have its arrival. */
 	if (e->joins)
 		to->batch.options.confirmed |= WARNING_BIT(WARNING_ALREADY_HERE)

@@ -33,13 +33,14 @@ static void read_log_size(const struct gap_list *list, const Trac__KnownHead *he
 
 static void read_row(struct workshop_gaps *w, const struct shown *s, bool omits_devices)
 {
+	w->is_incomplete |= s->status != FIGURE_EXACT && !s->width && !omits_devices;
 	if (!strcmp(s->id, "I03")) {
-		w->awaited = s->unattributed;
-		w->withdrawn = s->withdrawn;
-	} else if (strcmp(s->id, "I03xp") != 0) {
-		w->is_incomplete |= s->status != FIGURE_EXACT && !omits_devices;
-	} else {
-		w->unspecified = s->numerator - s->withdrawn;
+		w->width += s->width;
+		w->awaited += s->unattributed;
+		w->withdrawn += s->withdrawn;
+	} else if (!strcmp(s->id, "I03xp")) {
+		w->unspecified += s->numerator > s->unattributed ? s->numerator - s->unattributed
+								 : 0;
 	}
 }
 
@@ -62,9 +63,12 @@ static int ask_workshops(const char *home, Trac__IndicatorRequest *q, struct gap
 	const Trac__IndicatorReply *r = reply->indicators;
 	const bool is_relayed = reply->asked && !reply->asked->has_all_logs;
 	list->has_reports = !r->is_workshop && !is_relayed;
+	for (struct workshop_gaps *w = list->at; w < list->at + list->count; w++)
+		w->width = w->awaited = w->withdrawn = w->unspecified = 0;
 	for (size_t i = 0; i < r->n_figure; i++) {
 		const struct shown row = shown_row(r, i);
-		struct workshop_gaps *w = find_workshop(list, row.group);
+		char name[MEMBER_NAME_MAX + 1];
+		struct workshop_gaps *w = find_workshop(list, group_part(row.group, 0, name));
 		/* A hub does not return the reports of others, so I03xp would be misread. */
 		if (w && !(is_relayed && !strcmp(row.id, "I03xp")))
 			read_row(w, &row, r->large > 0);
@@ -93,19 +97,32 @@ static int ask_members(const char *home, struct gap_list *list, struct fault *f)
 	return 0;
 }
 
+/* A total of several months widens each of them, but not their sum. */
+static const Trac__GroupBy *find_period(const Trac__IndicatorRequest *q)
+{
+	for (size_t i = 0; q->has_by && i <= q->n_then_by; i++) {
+		const Trac__GroupBy *by = i ? &q->then_by[i - 1] : &q->by;
+		if (*by == TRAC__GROUP_BY__BY_MONTH || *by == TRAC__GROUP_BY__BY_QUARTER
+		    || *by == TRAC__GROUP_BY__BY_YEAR)
+			return by;
+	}
+	return NULL;
+}
+
 int gaps_query(const char *home, const Trac__IndicatorRequest *selection, struct gap_list *out,
 	       struct fault *f)
 {
-	static const char *const asked[] = { "I01", "I03", "I03xp", "I03t" };
+	static const char *const asked[] = { "I03", "I03xp", "I03t", "I01" };
 	Trac__IndicatorRequest q = *selection;
 	char due[MONTH_SIZE];
 	*out = (struct gap_list){ .count = 0 };
-	q.origin = q.destination = NULL;
+	q.origin = NULL;
 	q.has_by = true;
 	q.by = TRAC__GROUP_BY__BY_STRUCTURE;
-	q.n_then_by = 0;
+	q.then_by = (Trac__GroupBy *)find_period(selection);
+	q.n_then_by = q.then_by != NULL;
 	q.figure = (char **)asked;
-	q.n_figure = sizeof asked / sizeof *asked;
+	q.n_figure = sizeof asked / sizeof *asked - (q.destination != NULL); /* I01 has none. */
 	/* The first request is about the months whose reports are due. */
 	month_name(report_last_due_month(clock_now_ms()), due);
 	if (!q.to || strcmp(q.to, due) > 0)
@@ -123,7 +140,7 @@ int gaps_query(const char *home, const Trac__IndicatorRequest *selection, struct
 	for (struct workshop_gaps *w = out->at; w < out->at + out->count; w++) {
 		w->awaited = w->awaited > w->overdue ? w->awaited - w->overdue : 0;
 		if (!out->has_reports)
-			w->awaited = w->overdue = 0;
+			w->width = w->awaited = w->overdue = 0;
 	}
 	return 0;
 }
@@ -146,8 +163,8 @@ void gaps_append(struct buffer *out, uint64_t count, const char *format, bool fr
 void gaps_write(const struct workshop_gaps *w, bool french, struct buffer *out)
 {
 	gaps_append(out, w->overdue,
-		    dngettext("trac", "%s hand-over of a past month is in no total of this period",
-			      "%s hand-overs of past months are in no total of this period",
+		    dngettext("trac", "%s hand-over of a past month is in no total as it is now",
+			      "%s hand-overs of past months are in no total as they are now",
 			      w->overdue),
 		    french);
 	gaps_append(out, w->unspecified,

@@ -3,8 +3,8 @@
  *
  * tracd keeps the counters, and asks a hub if it lacks the logs. This module validates a question
  * as people type it, sends it, and returns rows. Each row has a status, because a number may be
- * only a lower bound, or not yet known. Front ends format a value only with the functions below, so
- * that the status is never lost.
+ * a range, a lower bound, or not yet known. Front ends format a value only with the functions
+ * below, so that the status is never lost.
  */
 #ifndef TRAC_CLI_INDICATORS_H
 #define TRAC_CLI_INDICATORS_H
@@ -33,8 +33,7 @@ struct shown {
 	enum figure_status status;
 	uint64_t unattributed; /* the hand-overs that it may lack */
 	uint64_t withdrawn;    /* part of the numerator that the value omits */
-	int64_t due_ms;        /* when the totals that it lacks can be sent, or 0 */
-	bool is_unreported;    /* reports have arrived, and none had anything for it */
+	uint64_t width; /* The upper end of its range exceeds the value by this, or it is 0. */
 };
 
 /* Converts an indicator of a reply. Its name is "?" if this version does not know it. */
@@ -46,11 +45,15 @@ struct shown shown_row(const Trac__IndicatorReply *r, size_t i);
 const char *status_text(enum figure_status status, const char *value, char out[NUMBER_TEXT]);
 /* Returns true if a row has no value, and does not merely await the monthly reports. */
 bool shown_is_blank(const struct shown *s);
-/* The value with its unit and status, such as "53.00 EUR"; "-" if it is blank. Returns out. */
+/* The value with its unit and status, such as "53.00 EUR" or "431 to 447"; "-" if it is blank. */
 const char *shown_value(const struct shown *s, bool french, char out[NUMBER_TEXT]);
 /* The same for programs: with a decimal point, without separators, unit or status. "" if there is
  * none. A ratio that is not yet known has the value of the cases that are reported so far. */
 const char *shown_plain(const struct shown *s, char out[NUMBER_TEXT]);
+/* The upper end of its range in the same form: the value if that is exact, or "" without one. */
+const char *shown_at_most(const struct shown *s, char out[NUMBER_TEXT]);
+/* Adds a count to another, with its range and its status. */
+void shown_add(struct shown *sum, const struct shown *term);
 /* "numerator / denominator" of a value; "" for plain sums and for medians. */
 const char *shown_parts(const struct shown *s, bool french, char out[2 * NUMBER_TEXT]);
 
@@ -161,6 +164,7 @@ Trac__Reply *indicators_recompute(const struct indicator_table *t, struct fault 
 
 struct workshop_gaps {
 	const Trac__MemberRow *row;
+	uint64_t width; /* by how much it widens the range of I03 */
 	/* Numbers of hand-overs. */
 	uint64_t overdue;     /* of months that are over, but in no total */
 	uint64_t awaited;     /* of later months */
@@ -185,7 +189,7 @@ int gaps_query(const char *home, const Trac__IndicatorRequest *selection, struct
 void gaps_clear(struct gap_list *list);
 /* Appends a phrase with its count, after a semicolon if needed. A count of 0 appends nothing. */
 void gaps_append(struct buffer *out, uint64_t count, const char *format, bool french);
-/* Appends the gaps that somebody can close, beginning with those that lower I03. */
+/* Appends the gaps that somebody can close, beginning with those that widen I03. */
 void gaps_write(const struct workshop_gaps *w, bool french, struct buffer *out);
 
 /* --- the early report: a workshop sends its totals of households before they are due --- */

@@ -57,6 +57,7 @@ static json_t *shown_json(const struct indicator_table *a, const struct shown *s
 		json_object_set_new(j, "percent", json_text(text));
 	if (j && grouped)
 		json_object_set_new(j, "groups", groups_json(&a->asked, s->group));
+	json_object_set_new(j, "at_most", json_text(shown_at_most(s, text)));
 	return j;
 }
 
@@ -80,6 +81,7 @@ json_t *indicators_json(const struct indicator_table *a)
 			  "computed", json_time(r->computed_ms, 0), "entries",
 			  (json_int_t)a->entries, "missing", (json_int_t)a->missing, "reporting",
 			  (int)r->reporting, "known", (int)r->known, "horizon", horizon);
+	json_object_set_new(all, "declared_by_authority", json_integer((json_int_t)r->declared));
 	reach_complete_json(&a->reach, a->missing > 0, all);
 	return all;
 }

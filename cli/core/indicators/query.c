@@ -71,15 +71,8 @@ static void add_target(struct indicator_table *a, uint64_t target)
 		.status = given.status,
 		.unattributed = given.unattributed,
 		.withdrawn = given.withdrawn,
+		.width = given.width,
 	};
-}
-
-/* Some report is nearly always awaited. That does not explain why the others had nothing. */
-static void mark_unreported(struct indicator_table *t)
-{
-	const uint64_t given = shown_of(t, "I03t").numerator;
-	for (struct shown *s = t->shown; s < t->shown + t->count; s++)
-		s->is_unreported = !s->numerator && s->unattributed < given;
 }
 
 static void sum_horizon(struct indicator_table *a)
@@ -180,8 +173,6 @@ int indicators_query(struct indicator_table *t, struct fault *f)
 		add_budget(t, t->budget_cents);
 	if (t->target)
 		add_target(t, t->target);
-	if (!t->asked.dimension_count)
-		mark_unreported(t);
 	return 0;
 }
 

@@ -37,7 +37,7 @@ void lang_english(void);
 /* The message of a fault in the language of the session. Returns out. */
 const char *lang_fault(const struct fault *f, char out[FAULT_TEXT_MAX]);
 
-#define NUMBER_TEXT 48
+#define NUMBER_TEXT 64
 /* Formats 12345 as 12,345 or, in French, with narrow no-break spaces. Returns out. */
 const char *number_text(uint64_t n, bool french, char out[NUMBER_TEXT]);
 /* numerator / denominator as a percentage, rounded half up to that many decimals; "-" if the

@@ -99,6 +99,7 @@ static void append(struct batch *b, struct queued_event one)
 int batch_add_event(struct batch *b, Trac__Event *e, struct event_context c, struct fault *f)
 {
 	c.private_data = copy_private_data(c.private_data);
+	e->has_keeps_totals = e->keeps_totals = b->options.keeps_totals;
 	struct queued_event one = { e, kind_by_tag(e->body_case), .context = c };
 	if ((b->count == BATCH_EVENTS || b->queue->size >= BATCH_BYTES) && batch_send(b, f) < 0) {
 		clear_event(&one);

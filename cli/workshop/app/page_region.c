@@ -36,24 +36,23 @@ static const char *const column_key[COLUMNS] = {
 
 /* An indicator, or a sum of indicators. */
 struct sum {
-	uint64_t count;
-	bool is_partial;               /* the status of one of its terms is not exact */
+	uint64_t count, width;         /* the lower end of its range, and the width of that */
+	bool is_partial;               /* one of its terms has no upper end */
 };
 
 struct workshop {
 	json_t *row;                   /* of trac workshops; borrowed */
 	int64_t contact_ms, recorded_ms; /* 0: never */
-	bool is_silent;
+	bool is_silent, is_closed;
 	struct sum month[MONTHS][NUMBERS];
 	int64_t key;                   /* by which the table is sorted */
 };
 
 struct region {
 	struct workshop *workshop;     /* owned */
-	unsigned count, silent;
+	unsigned count, silent, closed;
 	unsigned first, year;          /* the first month; the year of the last complete one */
 	int64_t now_ms;
-	int64_t due_ms;                /* of the monthly reports that are missing; 0: none is */
 };
 
 /* --- the data --- */
@@ -89,13 +88,15 @@ static void add_workshop(struct region *r, json_t *row)
 	w->row = row;
 	w->contact_ms = time_in(row, "last_contact");
 	w->recorded_ms = time_in(row, "recorded");
-	w->is_silent = mark_silent_months(r, w);
+	w->is_closed = json_is_true(json_object_get(row, "closed"));
+	w->is_silent = !w->is_closed && mark_silent_months(r, w);
 	r->silent += w->is_silent;
+	r->closed += w->is_closed;
 }
 
 static void add_figure(struct region *r, const struct shown *one)
 {
-	char member[MEMBER_NAME_MAX + 1], value[NUMBER_TEXT];
+	char member[MEMBER_NAME_MAX + 1];
 	unsigned year, month, k = 0, i = 0;
 	group_part(one->group, 1, member);
 	while (k < NUMBERS && strcmp(one->id, figure[k]))
@@ -107,10 +108,9 @@ static void add_figure(struct region *r, const struct shown *one)
 	const unsigned at = MONTH_NUMBER(year, month) - r->first;
 	if (k == NUMBERS || i == r->count || at >= MONTHS)
 		return;
-	r->due_ms = one->due_ms ? one->due_ms : r->due_ms;
-	/* Unlike the numerator, the value omits hand-overs that may have been withdrawn. */
 	r->workshop[i].month[at][k] = (struct sum){
-		strtoull(shown_plain(one, value), NULL, 10), one->status != FIGURE_EXACT,
+		one->numerator - one->withdrawn, one->width,
+		one->status != FIGURE_EXACT && !one->width,
 	};
 }
 
@@ -146,6 +146,7 @@ static int region_load(const struct visit *v, json_t *list, struct region *r, st
 static void sum_add(struct sum *to, struct sum term)
 {
 	to->count += term.count;
+	to->width += term.width;
 	to->is_partial |= term.is_partial;
 }
 
@@ -183,6 +184,12 @@ static const char *sum_text(const struct visit *v, struct sum sum)
 	if (status == FIGURE_UNKNOWN)
 		return NOT_KNOWN;
 	struct buffer *out = text_new();
+	if (sum.width && !sum.is_partial) {
+		const struct shown range = { .numerator = sum.count, .width = sum.width };
+		char text[NUMBER_TEXT];
+		write_format(out, "%s", shown_value(&range, v->page.french, text));
+		return text_end(out);
+	}
 	write_format(out, "%s%s", status == FIGURE_AT_LEAST ? AT_LEAST : "",
 		     html_number(&v->page, sum.count, number));
 	return text_end(out);
@@ -241,8 +248,8 @@ static void write_figures(struct visit *v, const struct region *r)
 		silent = w->is_silent ? w : silent;
 	}
 	html(v, "<ul class=\"figures\">\n<li>%s <strong>%s</strong> <small>", _("Ready to be given"),
-	     r->silent < r->count ? exact_text(v, ready) : NOT_KNOWN);
-	const unsigned current = r->count - r->silent;
+	     r->silent + r->closed < r->count ? exact_text(v, ready) : NOT_KNOWN);
+	const unsigned current = r->count - r->silent - r->closed;
 	if (current)
 		html(v, dngettext("trac", "counting only the %u workshop whose data is up to date",
 				  "counting only the %u workshops whose data is up to date", current),
@@ -315,7 +322,9 @@ static void write_situation(struct visit *v, const struct workshop *w)
 			   "%u left without a recorded wipe", left),
 		 left);
 	html(v, "%s", left ? ui_badge(UI_RISK UI_LOUD, "", text) : "");
-	if (w->is_silent)
+	if (w->is_closed)
+		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_PLAIN, "", _("Left the network")));
+	else if (w->is_silent)
 		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_WARN, "", _("Silent")));
 	else if (number_in(w->row, "overdue"))
 		html(v, "%s%s", left ? "<br>" : "", ui_badge(UI_PLAIN, "", _("Totals waiting")));
@@ -477,14 +486,8 @@ static void write_months(struct visit *v, const struct region *r)
 		_("Collected"), _("Refurbished"), _("Of which erased"), _("Given to recipients"),
 		_("Given to low-income households"),
 	};
-	char month[NUMBER_ROOM], day[TIME_TEXT];
+	char month[NUMBER_ROOM];
 	ui_card_begin(v, _("Month by month"), "");
-	if (r->due_ms) {
-		html(v, "<p>");
-		html(v, _("The missing totals can all be sent on %s at the earliest."),
-		     date_text(r->due_ms, 0, v->page.french, day));
-		html(v, "</p>\n");
-	}
 	table_begin(v, _("Month by month"));
 	html(v, "<thead><tr><th scope=\"col\">%s</th>", _("Month"));
 	for (unsigned k = 0; k <= HOUSEHOLDS; k++)
@@ -527,7 +530,8 @@ static void write_title(struct visit *v, const struct region *r)
 	if (*v->rest)
 		write_format(actions, "%s", link_back());
 	else
-		write_format(actions, "%s %s", ui_link("", ICON("download"), "/region?csv=1", _("Export as CSV")),
+		write_format(actions, "%s %s",
+			     ui_link("", " download" ICON("download"), "/region?csv=1", _("Export as CSV")),
 			     ui_link("primary", ICON("plus-lg"), "/invite", _("Invite a workshop…")));
 	ui_head(v, foreign(title), text_end(line), text_end(actions));
 }

@@ -215,9 +215,9 @@ static int write_filter(struct visit *v, const struct report *r, struct fault *f
 /* Cells and labels are our own texts. */
 static const char *number_of(const struct report_cell *cell)
 {
-	return !*cell->text ? "–"
-			    : ui_text("%s%s", cell->status == FIGURE_AT_LEAST ? "≥\u00a0" : "",
-				      cell->text);
+	return !*cell->text
+		       ? "–"
+		       : ui_text("%s%s", report_cell_is_minimum(cell) ? "≥\u00a0" : "", cell->text);
 }
 
 static const char *brief_of(const struct report_cell *cell)
@@ -396,7 +396,8 @@ static int write_file(struct visit *v, const struct report *r, struct fault *f)
 	snprintf(v->type, sizeof v->type, "%s",
 		 is_pdf ? "application/pdf"
 			: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
-	snprintf(v->file, sizeof v->file, "%s-%s-%s.%s", say(&v->page, "bilan", "report"), from, to,
+	snprintf(v->file, sizeof v->file, "%s-%s-%s%s.%s", say(&v->page, "bilan", "report"), from,
+		 to, r->confidential ? say(&v->page, "-confidentiel", "-confidential") : "",
 		 is_pdf ? "pdf" : "xlsx");
 	return 0;
 }

@@ -76,10 +76,15 @@ static const char *fragility_text(const struct territory *t, bool french, char o
 	return ratio_text(t->fragility, t->fragility ? 100 : 0, 1, french, out);
 }
 
+static struct shown shown_of(const struct territory *t)
+{
+	return (struct shown){ .numerator = t->given, .status = t->status, .width = t->width };
+}
+
 static int print_table(struct context *c, const struct territories *t, struct fault *f)
 {
 	const struct figure *d = figure_find(FIGURE);
-	char n[5][NUMBER_TEXT];
+	char n[4][NUMBER_TEXT];
 	struct text_table table;
 	fprintf(c->out, "%s  %s\n\n", d->id, c->french ? d->label_fr : d->label);
 	table_start(&table);
@@ -97,9 +102,8 @@ static int print_table(struct context *c, const struct territories *t, struct fa
 			   department_name(one->code));
 		table_cell(&table, "%s", fragility_text(one, c->french, n[0]));
 		table_cell(&table, "%u", one->workshops);
-		table_cell(&table, "%s",
-			   status_text(one->status, number_text(one->given, c->french, n[1]),
-				       n[4]));
+		const struct shown given = shown_of(one);
+		table_cell(&table, "%s", shown_value(&given, c->french, n[1]));
 		table_cell(&table, "%s",
 			   one->population ? number_text(one->population, c->french, n[2]) : "-");
 		table_cell(&table, "%s", territory_rate(one, c->french, n[3]));
@@ -116,14 +120,15 @@ static json_t *known(const char *text)
 
 static int print_json(struct context *c, const struct territories *t, struct fault *f)
 {
-	char n[2][NUMBER_TEXT];
+	char n[3][NUMBER_TEXT];
 	json_t *list = json_array();
 	for (unsigned i = 0; i < t->count; i++) {
 		const struct territory *one = &t->at[i];
+		const struct shown given = shown_of(one);
 		json_array_append_new(
 			list,
-			json_pack("{s:o, s:o, s:I, s:o, s:o, s:o, s:i, s:b, s:s}", "department",
-				  json_text(one->code), "name",
+			json_pack("{s:o, s:o, s:I, s:o, s:o, s:o, s:i, s:b, s:s, s:o}",
+				  "department", json_text(one->code), "name",
 				  json_text(department_name(one->code)), "devices",
 				  (json_int_t)one->given, "population",
 				  one->population ? json_integer((json_int_t)one->population)
@@ -131,28 +136,31 @@ static int print_json(struct context *c, const struct territories *t, struct fau
 				  "per_10000", known(territory_rate(one, false, n[0])), "ifn",
 				  known(fragility_text(one, false, n[1])), "workshops",
 				  (int)one->workshops, "left_alone", territory_is_unserved(one),
-				  "status", figure_status_name(one->status)));
+				  "status", figure_status_name(one->status), "at_most",
+				  json_text(shown_at_most(&given, n[2]))));
 	}
 	return json_print(c->out, json_pack("{s:s, s:o}", "id", FIGURE, "departments", list), f);
 }
 
 static int print_csv(struct context *c, const struct territories *t)
 {
-	char n[2][NUMBER_TEXT];
-	fputs("department,name,devices,population,per_10000,ifn,workshops,left_alone,status\r\n",
+	char n[3][NUMBER_TEXT];
+	fputs("department,name,devices,population,per_10000,ifn,workshops,left_alone,status,"
+	      "at_most\r\n",
 	      c->out);
 	for (unsigned i = 0; i < t->count; i++) {
 		const struct territory *one = &t->at[i];
 		const char *rate = territory_rate(one, false, n[0]);
 		const char *ifn = fragility_text(one, false, n[1]);
+		const struct shown given = shown_of(one);
 		fprintf(c->out, "%s,\"%s\",%llu,", one->code, department_name(one->code),
 			(unsigned long long)one->given);
 		if (one->population)
 			fprintf(c->out, "%llu", (unsigned long long)one->population);
-		fprintf(c->out, ",%s,%s,%u,%s,%s\r\n", strcmp(rate, "-") != 0 ? rate : "",
+		fprintf(c->out, ",%s,%s,%u,%s,%s,%s\r\n", strcmp(rate, "-") != 0 ? rate : "",
 			strcmp(ifn, "-") != 0 ? ifn : "", one->workshops,
 			territory_is_unserved(one) ? "true" : "false",
-			figure_status_name(one->status));
+			figure_status_name(one->status), shown_at_most(&given, n[2]));
 	}
 	return 0;
 }

@@ -215,6 +215,7 @@ static int given_ask(const struct indicator_request *selected, struct territorie
 		}
 		at->given = row.numerator - row.withdrawn;
 		at->status = row.status;
+		at->width = row.width;
 	}
 	if (r) {
 		t->doubts.unattributed = r->indicators->all_unattributed;
@@ -273,8 +274,11 @@ int territories_count(struct territories *t, const struct indicator_request *sel
 	if (given_ask(selected, t, f) < 0 || workshops_ask(selected->home, t, f) < 0)
 		return -1;
 	for (unsigned i = 0; i < t->count; i++) {
-		if (!t->at[i].given && t->at[i].status == FIGURE_EXACT)
-			t->at[i].status = figure_status_of(0, &t->doubts).status;
+		struct territory *at = &t->at[i];
+		if (at->given || at->status != FIGURE_EXACT)
+			continue;
+		at->width = t->doubts.is_partial ? 0 : t->doubts.unattributed;
+		at->status = at->width ? FIGURE_AT_LEAST : figure_status_of(0, &t->doubts).status;
 	}
 	qsort(t->at, t->count, sizeof *t->at, territory_compare);
 	return 0;

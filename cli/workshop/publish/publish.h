@@ -61,6 +61,7 @@ struct territory {
 	unsigned fragility;  /* the digital fragility index (IFN), in hundredths; 0: not known */
 	uint64_t given;      /* indicator I03 */
 	enum figure_status status; /* of `given` */
+	uint64_t width;            /* of its range, or 0 */
 	unsigned workshops;
 };
 

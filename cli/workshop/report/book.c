@@ -23,8 +23,8 @@ static const char *unit_label(enum unit unit)
 static const char *status_label(const struct report_cell *cell)
 {
 	if (cell->status == FIGURE_AT_LEAST)
-		return _("at least");
-	return *cell->plain ? "" : cell->more;
+		return report_cell_is_minimum(cell) ? _("at least") : cell->text;
+	return cell->status == FIGURE_EXACT ? "" : cell->more;
 }
 
 static void add_table(struct book *b, const struct report_table *t, struct sheet *s)

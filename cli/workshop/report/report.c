@@ -94,9 +94,10 @@ static json_t *table_json(const struct report_table *t)
 			json_object_set_new(j, "name", json_text(row->label));
 		for (unsigned i = 0; i < t->columns + t->hidden_columns; i++)
 			json_object_set_new(j, t->column[i].id,
-					    json_pack("{s:o, s:s}", "value",
+					    json_pack("{s:o, s:s, s:o}", "value",
 						      json_text(row->cell[i].plain), "status",
-						      figure_status_name(row->cell[i].status)));
+						      figure_status_name(row->cell[i].status),
+						      "at_most", json_text(row->cell[i].at_most)));
 		json_array_append_new(rows, j);
 	}
 	return rows;

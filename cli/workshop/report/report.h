@@ -43,10 +43,14 @@ const char *report_period(unsigned from, unsigned to, bool french, char out[REPO
 struct report_cell {
 	enum figure_status status;
 	uint64_t number;              /* in the indicator's own unit, such as cents */
-	char text[NUMBER_TEXT];       /* "7 140 €", without the status; "": there is no number */
+	char text[NUMBER_TEXT];       /* "7 140 €" or "3 to 5"; "": there is no number */
 	char plain[NUMBER_TEXT];      /* "7140.00"; "": there is no number */
+	char at_most[NUMBER_TEXT];    /* the same for the upper end; "": there is none */
 	char more[REPORT_LABEL_SIZE]; /* "for 119 devices", or why there is no number */
 };
+
+/* Returns true if the text of a cell needs "at least". */
+bool report_cell_is_minimum(const struct report_cell *cell);
 
 struct report_row {
 	char id[MEMBER_NAME_MAX + 1]; /* for programs */

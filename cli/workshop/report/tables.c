@@ -45,6 +45,7 @@ static void set_cell(const struct report *r, struct report_cell *cell, struct sh
 		return;
 	}
 	*cell = (struct report_cell){ .status = s.status, .number = s.numerator - s.withdrawn };
+	shown_at_most(&s, cell->at_most);
 	s.status = FIGURE_EXACT;
 	shown_plain(&s, cell->plain);
 	if (s.unit == UNIT_DAYS && s.divided
@@ -81,6 +82,7 @@ static struct shown partial(struct shown s, bool is_partial)
 	const struct figure_doubts doubts = { .is_partial = is_partial || s.status != FIGURE_EXACT,
 					      .withdrawn = s.withdrawn };
 	s.status = figure_status_of(s.numerator, &doubts).status;
+	s.width = 0;
 	return s;
 }
 
@@ -179,7 +181,7 @@ static const struct {
 	[COLLECTED] = { "collected", N_("Devices collected"), "I01", "I01", VALUE, false },
 	[REFURBISHED] = { "refurbished", N_("Devices refurbished"), "I02", "I02", VALUE, false },
 	[GIVEN] = { "given", N_("Devices handed over"), "I03t", "I03t", VALUE, false },
-	[LOW_INCOME] = { "low_income", N_("To low-income households"), "I03", "I03t", VALUE,
+	[LOW_INCOME] = { "low_income", N_("To low-income households (FNE)"), "I03", "I03t", VALUE,
 			 false },
 	[REQUESTS_MET] = { "requests_met", N_("Requests met"), "I03n", "I03n", VALUE, false },
 	[REQUESTS] = { "requests", N_("Requests received"), "I03r", "I03r", VALUE, true },
@@ -212,11 +214,17 @@ static struct shown part_of(const Trac__Reply *total, enum line which)
 {
 	const struct shown ratio = counts_find(total, line[which].figure, "");
 	const bool is_numerator = line[which].part == NUMERATOR;
-	const struct shown sum = {
-		.unit = is_numerator && ratio.unit == UNIT_EUROS ? UNIT_EUROS : UNIT_COUNT,
-		.numerator = is_numerator ? ratio.numerator : ratio.denominator,
-	};
 	const bool is_awaited = ratio.status != FIGURE_EXACT;
+	const enum unit unit = is_numerator && ratio.unit == UNIT_EUROS ? UNIT_EUROS : UNIT_COUNT;
+	const uint64_t number = is_numerator ? ratio.numerator : ratio.denominator;
+	const uint64_t withdrawn = total->indicators->all_withdrawn;
+	const struct shown sum = {
+		.unit = unit,
+		.numerator = number,
+		.withdrawn = !is_awaited || unit == UNIT_EUROS ? 0
+			     : withdrawn < number              ? withdrawn
+							       : number,
+	};
 	return partial(sum,
 		       is_awaited || total->indicators->any_silent || total->indicators->large);
 }
@@ -259,7 +267,9 @@ static void explain_figures(struct report_row *row, unsigned i)
 		 dngettext("trac", "out of 5 (%s answer)", "out of 5 (%s answers)",
 			   answers->number),
 		 answers->text);
-	if (sold->number)
+	if (row[SALES].cell[i].status == FIGURE_UNKNOWN)
+		set_more(&row[SALES].cell[i], "%s", _("as reported, before later changes"));
+	else if (sold->number)
 		set_more(&row[SALES].cell[i],
 			 dngettext("trac", "for %s device", "for %s devices", sold->number),
 			 sold->text);
@@ -287,6 +297,10 @@ static void add_figures(struct report *r, const struct report_counts *n)
 		row->unit = s.unit;
 		if (counts_have_begun(n, line[which].kind, r->scope.to - 12 * period))
 			set_cell(r, &row->cell[period], s);
+		/* The price of a sale that has changed since its total is not known. */
+		if (which == SALES && s.status != FIGURE_EXACT
+		    && n->total[period]->indicators->all_withdrawn)
+			row->cell[period].status = FIGURE_UNKNOWN;
 	}
 	t->hidden_columns = r->is_compared && !n->total[EARLIER];
 	t->columns -= t->hidden_columns;
@@ -532,6 +546,24 @@ static int compare_places(const void *left, const void *right)
 	return strcmp(a->code, b->code);
 }
 
+/* A hub's answer omits a département that no total names. Any hand-over whose destination it does
+ * not know may have gone there. */
+static struct shown count_in_place(const struct report *r, const Trac__Reply *places,
+				   const char *id, const char *code)
+{
+	struct shown s = counts_find(places, id, code);
+	if (r->is_hub && *code && !*s.group && s.status == FIGURE_EXACT)
+		s.width = counts_find(places, "I03t", "").numerator;
+	s.status = s.width ? FIGURE_AT_LEAST : s.status;
+	return s;
+}
+
+static bool has_place(const Trac__Reply *places, const char *code)
+{
+	const struct shown s = counts_find(places, "I03t", code);
+	return s.numerator || s.width;
+}
+
 /* The places of both periods, so that each column adds up to its total. */
 static unsigned find_places(const struct report *r, const struct report_counts *n,
 			    struct place out[PUBLISH_PLACES_MAX])
@@ -541,18 +573,20 @@ static unsigned find_places(const struct report *r, const struct report_counts *
 		const Trac__IndicatorReply *reply = n->places[period]->indicators;
 		for (size_t i = 0; i < reply->n_figure && count < PUBLISH_PLACES_MAX; i++) {
 			const struct shown s = shown_row(reply, i);
-			if (strcmp(s.id, "I03t") != 0 || !s.numerator
-			    || (period && counts_find(n->places[NOW], "I03t", s.group).numerator))
+			if (strcmp(s.id, "I03t") != 0 || !(s.numerator || s.width)
+			    || (period && has_place(n->places[NOW], s.group)))
 				continue;
 			struct place *p = &out[count++];
 			p->code = s.group;
-			p->of[REPORT_GIVEN] = counts_find(n->places[NOW], "I03t", s.group);
-			p->of[REPORT_GIVEN_EARLIER] = counts_find(n->places[EARLIER], "I03t",
-								  s.group);
+			p->of[REPORT_GIVEN] = count_in_place(r, n->places[NOW], "I03t", s.group);
+			p->of[REPORT_GIVEN_EARLIER] = count_in_place(r, n->places[EARLIER], "I03t",
+								     s.group);
+			const bool is_listed = has_place(n->places[NOW], s.group);
 			p->of[REPORT_LOW_INCOME] =
 				n->published ? counts_published(n, &r->scope, r->scope.from,
 								r->scope.to, s.group)
-					     : counts_find(n->places[NOW], "I03", s.group);
+				: is_listed  ? counts_find(n->places[NOW], "I03", s.group)
+					     : p->of[REPORT_GIVEN];
 		}
 	}
 	qsort(out, count, sizeof *out, compare_places);
@@ -568,10 +602,8 @@ static bool is_safe(const struct report *r, const struct place *p)
 
 static void merge_place(struct place *others, struct place *p)
 {
-	for (unsigned i = 0; i < REPORT_COLUMNS_MAX; i++) {
-		others->of[i].numerator += p->of[i].numerator;
-		others->of[i] = partial(others->of[i], p->of[i].status != FIGURE_EXACT);
-	}
+	for (unsigned i = 0; i < REPORT_COLUMNS_MAX; i++)
+		shown_add(&others->of[i], &p->of[i]);
 	others->code = "others";
 	p->code = NULL;
 }
@@ -609,6 +641,7 @@ static unsigned find_communes(const struct report_counts *n, struct place *out)
 	rest.of[REPORT_LOW_INCOME] = counts_find(n->total[NOW], "I03", "");
 	/* A recipient without a recorded situation affects only their own commune. */
 	rest.of[REPORT_LOW_INCOME].status = rest.of[REPORT_GIVEN].status;
+	rest.of[REPORT_LOW_INCOME].width = 0;
 	rest.of[REPORT_GIVEN_EARLIER] = counts_find(n->total[EARLIER], "I03t", "");
 	for (unsigned i = 0; i < h->count; i++) {
 		const struct report_commune *c = &h->commune[i];
@@ -781,7 +814,7 @@ static void add_gaps(struct report *r, const struct report_counts *n)
 {
 	const Trac__IndicatorReply *reply = n->total[NOW]->indicators;
 	const uint64_t unsaid = sum_of(n->total[NOW], "I03xp");
-	char number[NUMBER_TEXT], day[TIME_TEXT];
+	char number[NUMBER_TEXT];
 	if (reply->any_silent)
 		add_sentence(&r->gaps, "%s",
 			     _("A workshop has recorded nothing for over 31 days, or some of its "
@@ -796,10 +829,16 @@ static void add_gaps(struct report *r, const struct report_counts *n)
 	else if (unsaid && !n->published)
 		add_sentence(&r->gaps, _("Hand-overs that lack a detail which I03 needs: %s."),
 			     number_text(unsaid, r->french, number));
-	if (reply->has_reports_due_ms && !reply->is_workshop)
+	if (reply->all_withdrawn)
 		add_sentence(&r->gaps,
-			     _("The missing totals can all be sent on %s at the earliest."),
-			     date_text(reply->reports_due_ms, 0, r->french, day));
+			     _("Hand-overs that have changed since they were reported: %s."),
+			     number_text(reply->all_withdrawn, r->french, number));
+	if (reply->declared && !n->published)
+		add_sentence(
+			&r->gaps,
+			_("Low-income households declared by the authority, for workshops that "
+			  "have left: %s."),
+			number_text(reply->declared, r->french, number));
 }
 
 static void add_method(struct report *r, const struct report_counts *n)
@@ -969,13 +1008,19 @@ const char *report_next_sentence(const struct buffer *sentences, const char *at)
 	return next < sentences->used ? first + next : NULL;
 }
 
+bool report_cell_is_minimum(const struct report_cell *cell)
+{
+	return cell->status == FIGURE_AT_LEAST && !*cell->at_most;
+}
+
 const char *report_cell_text(const struct report_cell *cell, char out[REPORT_CELL_SIZE])
 {
 	char value[NUMBER_TEXT];
 	if (*cell->text)
 		snprintf(out, REPORT_CELL_SIZE, "%s%s%s",
-			 status_text(cell->status, cell->text, value), *cell->more ? " " : "",
-			 cell->more);
+			 report_cell_is_minimum(cell) ? status_text(cell->status, cell->text, value)
+						      : cell->text,
+			 *cell->more ? " " : "", cell->more);
 	else
 		snprintf(out, REPORT_CELL_SIZE, "%s", *cell->more ? cell->more : "–");
 	return out;

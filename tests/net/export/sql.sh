@@ -26,9 +26,11 @@ same() {
 	[ -z "$1" ] || by=(--by "$1") dimensions=x$dimensions
 	trac hub indicators "${by[@]}" --csv | tr -d '"\r' |
 		awk -F, -v n=${#dimensions} 'NR > 1 { print (n ? $(n > 1 ? 14 : 13) "," : "") \
-			(n > 1 ? $15 "," : "") $1 "," $3 "," $4 "," $5 "," $(NF - 1) "," $NF }' |
+			(n > 1 ? $15 "," : "") $1 "," $3 "," $4 "," $5 "," $(NF - 2) "," \
+			$(NF - 1) "," $NF }' |
 		sort >"$WORK/cells"
-	sql "select ${2:+$2,} id, value, numerator, denominator, status, unattributed from tracd.$3" |
+	sql "select ${2:+$2,} id, value, numerator, denominator, status, unattributed, at_most
+		from tracd.$3" |
 		sort >"$WORK/rows"
 	cmp -s "$WORK/cells" "$WORK/rows"
 }

@@ -101,5 +101,5 @@ say "a published count loses its withdrawn hand-overs"
 printf '{"kind": "corrected", "target": "gift-%s", "reason": "did_not_occur"}\n' {10..24} |
 	trac south record -q -
 wait_for 60 "the count is a lower bound" prints '^5 at_least' published
-assert_json '.figures[] | select(.id == "low_income").period == {value: "5", status: "at_least"}' \
-	signed
+assert_json '.figures[] | select(.id == "low_income").period
+	== {value: "5", status: "at_least", at_most: null}' signed

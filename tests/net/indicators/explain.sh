@@ -45,7 +45,7 @@ asked=(--destination 82 --year 2026)
 [ "$(value I03 "${asked[@]}")" = 4 ] || fail "I03 is $(value I03 "${asked[@]}")"
 # a hub knows only the totals, and a workshop its own households
 assert_json '.complete and ([.counted[] | .device // .structure] | sort
-	== ["alpha", "beta"])' \
+	== ["alpha", "beta", "beta"])' \
 	trac hub indicators explain I03 "${asked[@]}" --json
 trac alpha indicators explain I03 "${asked[@]}" --csv >"$WORK/list"
 serials=$(awk -F, 'NR > 1 { gsub(/"/, ""); print $4 }' "$WORK/list" | paste -sd' ')
@@ -82,9 +82,9 @@ printf 'dep,ifn\n82,"6,3"\n48,6.7\n' >"$WORK/ifn.csv"
 trac hub indicators --population "$WORK/insee.csv" --population "$WORK/ifn.csv" --csv >"$WORK/list"
 tr -d '\r' <"$WORK/list" | tail -n +2 >"$WORK/rows"
 diff - "$WORK/rows" <<'E' || fail "I23"
-48,"Lozère",0,,,6.7,0,true,exact
-82,"Tarn-et-Garonne",4,260669,0.15,6.3,1,false,exact
-31,"Haute-Garonne",1,1434367,0.01,4.2,1,false,exact
+48,"Lozère",0,,,6.7,0,true,exact,0
+82,"Tarn-et-Garonne",4,260669,0.15,6.3,1,false,exact,4
+31,"Haute-Garonne",1,1434367,0.01,4.2,1,false,exact,1
 E
 for option in --at --publish --threshold; do
 	exits 64 trac hub indicators --population "$WORK/insee.csv" $option 7

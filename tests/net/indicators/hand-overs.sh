@@ -10,7 +10,7 @@ late_clock || exit 0
 
 to=2026-11
 figures() { trac "$1" indicators --member alpha --json --to "$to" "${@:2}" >"$WORK/$1.json"; }
-# same [--by GROUPS]: medians and prescribers by household are not stated
+# same [--by GROUPS]: the hub's ranges contain the workshop's numbers
 same() {
 	figures alpha "$@" && figures lille "$@" &&
 		tests/lib/hand_overs.py compare "$WORK/alpha.json" "$WORK/lille.json" "$@" \
@@ -87,7 +87,7 @@ trac alpha show "$given" --proof "$WORK/bundle" >/dev/null
 if grep -qs ccas-muret "$WORK/bundle"; then fail "a proof names who sent the household"; fi
 if trac lille household "$given" 2>/dev/null; then fail "a hub knows for whom it was"; fi
 
-say "on the next 3rd, what is over is stated, and all sums are the same at the hub"
+say "on the next 3rd, what is over is stated, and the hub counts the same"
 [ "$(households lille)" = 0 ] || fail "a hub knows households on the day on which they are recorded"
 later 31
 wait_for 60 "the months are stated" same
@@ -175,13 +175,13 @@ LD_PRELOAD=$LATE trac alpha indicators send --yes --quiet
 wait_for 60 "the hub holds all" all_at lille
 [ "$(households lille)" = "$now" ] || fail "a lost list has changed what was stated"
 
-say "a hub names who has stated more households than it gave devices"
-is_named() { prints 'reported number of recipient households' trac lille workshops; }
-if is_named; then fail "it has not"; fi
+say "a hub counts no more households than the log has devices"
 taken_back='{"kind": "corrected", "target": "\1", "reason": "did_not_occur"}'
 sed -n "/made_available/s/.*\"id\": \"\(.*\)\"}/$taken_back/p" "$WORK/events" |
 	LD_PRELOAD=$LATE trac alpha record - &>/dev/null || (($? == 65)) # Some were undone before.
-wait_for 60 "alpha is named" is_named
+wait_for 60 "the hub holds all" all_at lille
+assert_json '[.figures[].value | tonumber] | .[0] <= .[1]' \
+	trac lille indicators I03 I03t --member alpha --json
 
 say "with the code of a beneficiary goes for whom the device was"
 token=$(trac alpha record made_available serial=5CGFORGET maker=HP mode=donation department=31 \

@@ -121,10 +121,9 @@ next-year-edited)
 	counts_no_loan
 	;;
 lost-rows)
-	say "totals that cover only a part of a report neither replace it nor count twice"
+	say "a workshop that has lost its rows keeps its totals, and repeats them for a new hub"
 	join_network
-	# The last device is alone in its month, and its row stays intact.
-	record_year 2024 '/5CG0000059/s/2024-[0-9]*-/2024-03-/'
+	record_year 2024
 	go_to 2027-03-15
 	send
 	wait_for 60 "the old hub counts the households" counts old "$households" exact
@@ -137,16 +136,9 @@ lost-rows)
 	add_hub new
 	joined lac
 	go_to 2028-03-15
-	send
-	has_reported() {
-		knows_all old lac &&
-			json_matches '.figures[0].status == "exact"' \
-				trac new indicators I03 --from 2024-03 --to 2024-03 --json
-	}
-	wait_for 60 "the intact month is reported again" has_reported
+	wait_for 60 "the new hub counts the households" counts new "$households" exact
+	wait_for 60 "the old hub has the repeated totals" knows_all old lac
 	counts old "$households" exact || fail "the old hub's count has changed"
-	assert_json ".figures[0] | .numerator < $households and .status != \"exact\"" \
-		trac new indicators I03 --to 2024-12 --json
 	;;
 esac
 check_all

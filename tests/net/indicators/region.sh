@@ -53,7 +53,7 @@ fetch 'years.csv?department=R76' years
 truth years "$WORK/seed" "$WORK/out/years"
 fetch "?department=R76&period=$year" page
 households=$(sed -n "s/^$year,\([0-9]*\),.*/\1/p" "$WORK/out/years")
-page_has " $households à des ménages modestes"
+page_has " $households appareils reçus"
 trac occitanie workshops --json | /usr/bin/python3 -c '
 import json, sys
 truth = json.load(open(sys.argv[1]))

@@ -81,14 +81,14 @@ trac lac edit LAC000000E mode=donation public=low_income >/dev/null
 trac lac edit LAC000000B mode=donation public=low_income >/dev/null
 incomplete LAC000000{C,D,F}
 report_on 2027-05-12
-hub_counts 4 at_least # The new total lacks the three hand-overs that are still incomplete.
-assert_json '.workshops[0].missing | test("3 hand-overs of past months")' \
+hub_counts 5 at_least # March keeps its totals, which have more than a new one would.
+assert_json '.workshops[0].missing | test("2 hand-overs of past months")' \
 	trac authority workshops --json
 
 say "a household that is completed after the report of its month is added"
 trac lac edit LAC000000F mode=donation public=low_income >/dev/null
 report_on 2027-05-13
-hub_counts 5 at_least
+hub_counts 6 at_least
 
 say "an undo and a new hand-over, or a new serial number, do not repeat a household either"
 trac lac undo "${ref[LAC000000C]}" >/dev/null

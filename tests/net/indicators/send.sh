@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # A workshop sends no total of fewer than ten hand-overs, unless trac indicators send asks for it.
 # After each step, no hub counts more low-income households than there are. The authority runs the
-# last release, and counts the same.
+# last release, which cannot read the totals.
 # area: indicators
 # cost: light
 . "$(dirname "$0")/../begin.bash"
@@ -59,8 +59,7 @@ law() {
 		lille authority
 }
 hub_shows() {
-	wait_for 60 "the hub shows $2 $1" hubs_count ".numerator == $1 and .status == \"$2\"" \
-		lille authority
+	wait_for 60 "the hub shows $2 $1" hubs_count ".numerator == $1 and .status == \"$2\"" lille
 	law "no hub counts too many"
 }
 waits() { assert_json ".awaiting_total == $1" trac alpha status --json; }
@@ -80,11 +79,11 @@ give low_income
 first=$ref
 give low_income
 give everyone
-hub_shows 0 unknown
+hub_shows 0 at_least
 waits 3
 says "3 hand-overs wait for a total" trac alpha status
-says "alpha: 3 recent hand-overs wait for a total" trac lille indicators I03
-says "trac indicators send" trac lille indicators explain I03
+says "alpha widens I03 by 3: 3 recent hand-overs wait for a total" trac lille indicators I03
+says "trac indicators send" trac lille indicators I03
 size=$(field alpha own_size)
 refused 64 "add --yes" trac alpha indicators send
 grep -q "covers 3 new hand-overs" "$WORK/out" || fail "the households are not counted first"
@@ -133,11 +132,12 @@ hub_shows 21 at_least
 go_to 2027-06-03 06:00   # After 31 full days, the workshop would count as silent.
 hub_shows 21 exact
 
-say "ten edits of one hand-over are not ten hand-overs"
+say "edits of a warranty leave a total as it is"
 for months in {1..10}; do
 	trac alpha edit 5CG8110SND "warranty_months=$months" >/dev/null
 	trac alpha record -q received "5CG9$((100 + months))SND" maker=HP donor_type=company
 done
+hub_shows 21 exact
 give low_income
 go_to 2028-01-03
 give everyone

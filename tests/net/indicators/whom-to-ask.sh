@@ -49,9 +49,10 @@ give vitre 2027-01-10 2 35 low_income
 give brest 2027-01-10 1 29 low_income
 
 say "the hub names the workshops whose totals wait, and first those that are overdue"
-says 'Atelier du Port (brest): 1 recent hand-over waits for a total' \
+says 'Atelier du Port (brest) widens I03 by 1: 1 recent hand-over waits for a total' \
 	trac rennes indicators I03 --month 2027-01
-says '- Atelier de Vitré (vitre): 32 hand-overs of past months' at_terminal rennes indicators
+says '- Atelier de Vitré (vitre) widens I03 by 34: 32 hand-overs of past months' \
+	at_terminal rennes indicators
 grep -m 1 -A 1 'these workshops' "$WORK/out" | grep -q vitre || fail "the late workshop is not first"
 says vitre trac rennes indicators I03 --to 2026-11
 lacks brest
@@ -72,21 +73,27 @@ wait_for 30 "the totals arrive" json_matches 'all(.workshops[]; .overdue == 0)' 
 	trac rennes workshops --json
 says 'Up to date' row_of vitre
 
-say "a recipient without a situation makes I03 a lower bound in every output"
+say "a recipient without a situation makes I03 a range in every output"
 exits 0 trac brest indicators send --yes
 wait_for 60 "the totals arrive" has_reports rennes vitre brest
-for expected in 2026-10:exact 2026-11:at_least; do
-	month=${expected%:*} status=${expected#*:}
-	assert_json ".figures[0] | .value == \"10\" and .status == \"$status\"" \
-		trac rennes indicators I03 --month "$month" --json
-	low=".figures[] | select(.id == \"low_income\").period | .value == \"10\" and .status == \"$status\""
+for expected in '2026-10 exact 10' '2026-11 at_least 16'; do
+	read -r month status most <<<"$expected"
+	range="[.value, .status, .at_most] == [\"10\", \"$status\", \"$most\"]"
+	assert_json ".figures[0] | $range" trac rennes indicators I03 --month "$month" --json
+	low=".figures[] | select(.id == \"low_income\").period | $range"
 	assert_json "$low" trac vitre report --month "$month" --json
 	assert_json "$low" trac rennes report --month "$month" --json
 	assert_json "$low" trac rennes report --month "$month" --json --pdf "$WORK/$month.pdf"
 done
-says '(vitre): 6 hand-overs lack a detail' trac rennes indicators I03
+says '10 to 16' pdftotext "$WORK/2026-11.pdf" -
+says '>10 to 16<' curl -sfL -b "$WORK/jar" "$site/region?lang=en"
+says ',at_least,0,16' trac rennes indicators I03 --month 2026-11 --csv
+says '(vitre) widens I03 by 6: 6 hand-overs lack a detail' trac rennes indicators I03
 says 'Left out of I03: incomplete = 6' trac rennes indicators explain I03
+give vitre 2027-01-10 1 35 low_income
 go_to 2027-02-11 "${nodes[@]}"
+exits 0 trac vitre indicators send --yes
+wait_for 60 "the hub has the last total of vitre" knows_all rennes vitre
 wait_for 60 "the year is published" json_matches '.chosen | .given > 0 and .status.given == "at_least"' \
 	page 'figures.json?period=2026'
 trac rennes indicators --quiet --publish "$WORK/open" >/dev/null

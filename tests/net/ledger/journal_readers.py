@@ -32,7 +32,7 @@ COMMANDS = {
 }
 # These record, change settings or members, or read only the files that they are given.
 OTHER_COMMANDS = '''web api scan import review record undo edit attach merge inbox_record
-    inbox_discard receipt indicators_send
+    inbox_discard receipt indicators_send indicators_declare
     inbox_watch requests_add requests_edit requests_close requests_reopen requests_import
     verify glpi
     indicators_diff beneficiary privacy privacy_forget privacy_erase init join sync scope restore

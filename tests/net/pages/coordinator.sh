@@ -35,7 +35,7 @@ enter_web authority
 page() { curl -sf -b "$WORK/jar" "$site$1"; }
 menu=$(page '/region?lang=en' |
 	sed -n '/<nav id="menu"/,/<.nav>/s/^<li><a href="\([^"]*\).*/\1/p' | xargs)
-[[ $menu = "/region / /report "*/more && $menu != */tray* ]] || fail "the menu of a hub: $menu"
+[[ $menu = "/region / /devices /report "*/more && $menu != */tray* ]] || fail "the menu of a hub: $menu"
 says 'href="/tray"' page /more
 [[ $(page /region) != *'are due by'* ]] || fail "a date is promised for overdue totals"
 # rows QUERY: the text of the table of workshops, one line for each row
@@ -51,10 +51,11 @@ ordered 'sort=name&reverse=1' 'Gamma Beta Alpha'
 ordered sort=given 'Alpha Beta Gamma'
 ordered sort=nonsense 'Beta Gamma Alpha'
 says 'Beta Montpellier (34)' rows ''
-says '1 left without a recorded wipe Totals waiting last contact: today today 1 0 1' rows ''
+says '1 left without a recorded wipe last contact: today today 1 0 1' rows ''
 says 'Gamma Montauban (82) Silent last contact: never never – – –' rows ''
 says '&#60;Alpha&#62; Toulouse (31)' rows ''
-says 'Totals waiting last contact: today today 2 0 2' rows ''
+# No device is declared refurbished, so no total could change I03.
+says 'Up to date last contact: today today 2 0 2' rows ''
 says 'aria-sort="descending"><a href="?sort=given&amp;reverse=1"' page '/region?sort=given'
 says "$(LC_ALL=C date -d "$last-15" +%B) 2\"><rect" page /region
 says '<h1>Atelier Beta</h1>' page /region/beta
@@ -70,11 +71,13 @@ this_month() { page /region | sed -n 's/<[^>]*>/ /g; s/.*(so far)//p' | xargs; }
 [ "$(this_month)" = '0 0 0 0 0' ] || fail "a month without events: $(this_month)"
 trac alpha record --quiet received serial=5CG8123AA3 maker=HP origin=external donor_type=company \
 	device_type=laptop
+trac alpha record --quiet identified serial=5CG8123AA3 maker=HP device_type=laptop no_medium=yes
+trac alpha record --quiet refurbished_declared serial=5CG8123AA3 maker=HP
 trac alpha record --quiet made_available serial=5CG8123AA3 maker=HP mode=donation \
 	recipient_type=final_user public=low_income department=31
 wait_for 30 "the hand-over is counted, and not yet attributed" json_matches \
-	'.figures[] | .status == "unknown"' trac authority indicators I03 --from "$(date +%Y-%m)" --json
-[ "$(this_month)" = '1 0 0 1 –' ] || fail "a hand-over that is not attributed: $(this_month)"
+	'.figures[] | .at_most == "1"' trac authority indicators I03 --from "$(date +%Y-%m)" --json
+[ "$(this_month)" = '1 1 1 1 0 to 1' ] || fail "a hand-over that is not attributed: $(this_month)"
 
 say "an invitation"
 form=$(page /invite | sed -n 's/.*name="form" value="\([^"]*\)".*/\1/p' | tail -n 1)

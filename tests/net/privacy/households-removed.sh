@@ -90,7 +90,7 @@ if history_has lille 5CGPRICE1 'price_cents\|solidarity_sale' ||
 	fail "the hub reads a price"
 fi
 history_has lille 5CGPRICE4 rental || fail "nobody knows that it comes back"
-if same >/dev/null; then fail "the hub knows it without a total"; fi
+assert_json '.figures[0].status != "exact"' trac lille indicators I25 --json
 trac alpha indicators send --yes --quiet
 wait_for 60 "the hub has the sums of prices" same
 check_all

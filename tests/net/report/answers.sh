@@ -8,7 +8,8 @@ network alpha beta
 report() { trac "$1" report --from 2026-01 --to 2026-06 "${@:2}"; }
 # figure_is NODE ID VALUE STATUS
 figure_is() {
-	assert_json ".figures[] | select(.id == \"$2\") | .period == {value: \"$3\", status: \"$4\"}" \
+	assert_json ".figures[] | select(.id == \"$2\") | .period
+		| .value == \"$3\" and .status == \"$4\"" \
 		report "$1" --json
 }
 # serve SERIAL PRESCRIBER IS_PRIORITY

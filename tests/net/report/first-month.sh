@@ -36,7 +36,7 @@ says 'Devices collected <strong>2<' page en
 says 'value="a:Fonds Garonne"' page en
 if prints Essai page en; then fail "a dry run has added an agreement"; fi
 say "two devices for one household are not presented as two households"
-says 'Remis à des ménages modestes <strong>2<' page fr
+says 'Remis à des ménages modestes (FNE) <strong>2<' page fr
 
 exits 0 trac alpha report "${year[@]}" --agreement 'Fonds Garonne' --budget 1000 \
 	--pdf "$WORK/report.pdf"

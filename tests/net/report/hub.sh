@@ -56,8 +56,8 @@ say "the page offers territories, and both reports"
 page() { curl -sf -b "$WORK/jar" "$site/report$1period=2025-01/2025-12&lang=en" "${@:2}"; }
 says '<option value="m:alpha">Atelier &#60;Alpha&#62;' page '?'
 says '<option value="d:31" selected>Haute-Garonne' page '?of=d:31&'
-says 'To low-income households <strong>19</strong>' page '?'
-page '/workbook?' -o "$WORK/page.xlsx"
+says 'To low-income households (FNE) <strong>19</strong>' page '?'
+says '-confidential.xlsx' page '/workbook?' -o "$WORK/page.xlsx" -D -
 says Confidential tests/lib/book.py "$WORK/page.xlsx"
 page '/public?' -o "$WORK/page.pdf"
 says 'They are rounded down' pdftotext "$WORK/page.pdf" -

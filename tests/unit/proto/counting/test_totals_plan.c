@@ -9,126 +9,121 @@
 
 #include "tests/unit/store_help.h"
 
-#define ROUNDS 20
+#define MONTHS 24
+#define TOTALS_MAX (MONTHS * MONTHS)
 
-/* The truth about a month, beside what the plan sees. */
+/* The hand-overs of a month. */
 struct truth {
-	uint64_t fresh; /* valid hand-overs that no total has as they are */
-	uint64_t stale; /* hand-overs in a total that have changed or were undone since */
+	uint64_t fresh, screens; /* in no total; the screens cannot count in I03 */
+	uint64_t valid, stale;   /* in a total; the stale ones were undone since */
 };
 
-struct year {
-	struct plan_year plan;
-	struct truth month[12];
+struct workshop {
+	struct truth truth[MONTHS];
+	struct plan_month month[MONTHS];
+	struct plan_total sent[TOTALS_MAX];
+	struct totals_plan plan;
 };
 
-static void live_a_month(struct year *y, unsigned round, unsigned most)
+static void live_a_month(struct workshop *w, unsigned now, unsigned most)
 {
-	for (unsigned i = 0; i < 12 && i <= round; i++) {
-		struct plan_month *m = &y->plan.month[i];
-		struct truth *t = &y->month[i];
-		const uint64_t added = i == round ? dice(most) : dice(12) == 0;
-		m->logged += added;
-		t->fresh += added;
-		if (m->logged == t->fresh || dice(12) > 0)
-			continue;
-		const bool is_edit = dice(2);
-		m->changes += 1 + dice(12); /* The same hand-over may be edited many times. */
-		m->logged -= !is_edit;
-		t->fresh += is_edit;
-		t->stale++;
-	}
-}
-
-/* Returns how many hand-overs a hub can tie to the difference from the earlier totals. */
-static uint64_t send(struct year *y, unsigned months, enum month_cover cover)
-{
-	uint64_t concerned = 0;
-	for (unsigned i = 0; i < 12; i++) {
-		struct plan_month *m = &y->plan.month[i];
-		if (!(months >> i & 1))
-			continue;
-		concerned += y->month[i].fresh > y->month[i].stale ? y->month[i].fresh
-								   : y->month[i].stale;
-		*m = (struct plan_month){ m->logged, m->changes, .cover = cover,
-					  .covered = m->logged, .seen = m->changes };
-		y->month[i] = (struct truth){ 0 };
-	}
-	return concerned;
-}
-
-static struct totals_plan plan_round(struct year *y, unsigned round)
-{
-	y->plan.due = round < 12 ? round + 1 : 12;
-	for (unsigned i = 0; i < 12; i++) {
-		y->plan.month[i].counted = y->plan.month[i].logged;
-		y->plan.month[i].renewed = y->month[i].fresh;
-	}
-	return totals_plan(&y->plan);
-}
-
-static uint64_t count_waiting(const struct year *y)
-{
-	uint64_t waiting = 0;
-	for (const struct truth *t = y->month; t < y->month + 12; t++)
-		waiting += t->fresh > t->stale ? t->fresh : t->stale;
-	return waiting;
-}
-
-static void run_round(struct year *y, unsigned round)
-{
-	const struct totals_plan plan = plan_round(y, round);
-	assert_false(plan.is_few || plan.alone >> 11);
-	for (unsigned i = 0; i < 12; i++) {
-		if (!(plan.alone >> i & 1))
-			continue;
-		assert_int_equal(y->plan.month[i].cover, COVER_NONE);
-		assert_true(send(y, 1U << i, COVER_ALONE) >= TOTAL_HAND_OVERS_MIN);
-	}
-	if (plan.sends_rest) {
-		const uint64_t concerned = send(y, plan.rest, COVER_REST);
-		assert_true(round >= 11 && (concerned == 0 || concerned >= TOTAL_HAND_OVERS_MIN));
-		assert_true(!plan.has_breakdown || y->plan.breakdown == BREAKDOWN_UNSENT);
-		if (plan.has_breakdown || y->plan.breakdown != BREAKDOWN_UNSENT)
-			y->plan.breakdown = plan.has_breakdown ? BREAKDOWN_VALID
-							       : BREAKDOWN_WITHDRAWN;
-	}
-	assert_true(round < 11 || count_waiting(y) < TOTAL_HAND_OVERS_MIN);
-}
-
-static void no_total_concerns_fewer_than_ten_and_no_ten_wait(void **state)
-{
-	(void)state;
-	for (unsigned seed = 0; seed < 3000; seed++) {
-		struct year y = { 0 };
-		dice_seed(seed);
-		const unsigned most = 2 + (unsigned)dice(25);
-		for (unsigned round = 0; round < ROUNDS; round++) {
-			live_a_month(&y, round, most);
-			run_round(&y, round);
+	for (unsigned i = 0; i <= now; i++) {
+		struct truth *t = &w->truth[i];
+		t->fresh += i == now ? dice(most) : dice(12) == 0;
+		t->screens += dice(20) == 0;
+		if (t->valid && dice(20) == 0) {
+			t->valid--;
+			t->stale++;
 		}
 	}
 }
 
-static void a_request_sends_all_that_waits(void **state)
+static void make_plan(struct workshop *w, unsigned now, bool has_consent)
 {
-	(void)state;
-	for (unsigned seed = 0; seed < 1000; seed++) {
-		struct year y = { 0 };
-		dice_seed(seed);
-		for (unsigned round = 0; round < ROUNDS; round++) {
-			live_a_month(&y, round, 20);
-			y.plan.is_forced = dice(3) == 0;
-			const struct totals_plan plan = plan_round(&y, round);
-			bool is_few = false;
-			for (unsigned i = 0; i < 12; i++)
-				send(&y, plan.alone & 1U << i, COVER_ALONE);
-			if (plan.sends_rest) {
-				const uint64_t concerned = send(&y, plan.rest, COVER_REST);
-				is_few = concerned > 0 && concerned < TOTAL_HAND_OVERS_MIN;
-			}
-			assert_int_equal(plan.is_few, is_few);
-			assert_true(!y.plan.is_forced || count_waiting(&y) == 0);
+	w->plan = (struct totals_plan){ has_consent, .month_count = MONTHS,
+					.sent_count = w->plan.sent_count, .month = w->month,
+					.sent = w->sent };
+	for (unsigned i = 0; i < MONTHS; i++) {
+		const struct truth *t = &w->truth[i];
+		w->month[i] = (struct plan_month){ i <= now, t->fresh + t->screens, t->stale,
+						   t->valid, .may_differ = t->stale > 0 };
+	}
+	totals_choose(&w->plan);
+	for (unsigned i = 0; i < MONTHS; i++) {
+		struct plan_month *m = &w->month[i];
+		if (m->action == PLAN_NOTHING)
+			continue;
+		m->counted = m->waiting + (m->action == PLAN_REPLACE ? m->valid : 0);
+		m->countable = m->counted - w->truth[i].screens;
+	}
+	totals_assign(&w->plan);
+}
+
+/* Returns the fewest countable hand-overs of a new total. */
+static uint64_t send(struct workshop *w)
+{
+	uint64_t fewest = UINT64_MAX;
+	unsigned count = 0;
+	for (unsigned i = 0; i < w->plan.sent_count; i++) {
+		if (!totals_replace(&w->plan, &w->sent[i]))
+			w->sent[count++] = w->sent[i];
+	}
+	for (unsigned number = 1; number <= w->plan.total_count; number++) {
+		struct plan_total total = {};
+		uint64_t countable = 0;
+		for (unsigned i = 0; i < MONTHS; i++) {
+			const struct plan_month *m = &w->month[i];
+			struct truth *t = &w->truth[i];
+			if (m->total != number)
+				continue;
+			total.month[total.count++] = (uint16_t)i;
+			countable += m->countable;
+			*t = m->action == PLAN_REPLACE
+				     ? (struct truth){ .valid = m->counted }
+				     : (struct truth){ 0, 0, t->valid + m->counted, t->stale };
+		}
+		w->sent[count++] = total;
+		fewest = countable < fewest ? countable : fewest;
+	}
+	w->plan.sent_count = count;
+	return fewest;
+}
+
+static void no_total_has_fewer_than_ten_or_replaces_another_and_no_ten_wait(void **)
+{
+	for (unsigned round = 0; round < 300; round++) {
+		static struct workshop w;
+		w = (struct workshop){};
+		for (unsigned now = 0; now < MONTHS; now++) {
+			uint64_t waiting = 0;
+			live_a_month(&w, now, 2 + round % 30);
+			make_plan(&w, now, false);
+			for (unsigned i = 0; i < MONTHS; i++)
+				assert_int_not_equal(w.month[i].action, PLAN_REPLACE);
+			assert_true(send(&w) >= TOTAL_HAND_OVERS_MIN);
+			for (unsigned i = 0; i < MONTHS; i++)
+				waiting += w.truth[i].fresh;
+			assert_true(waiting < TOTAL_HAND_OVERS_MIN);
+		}
+	}
+}
+
+static void consent_gives_each_month_exact_totals_of_its_own(void **)
+{
+	for (unsigned round = 0; round < 300; round++) {
+		static struct workshop w;
+		w = (struct workshop){};
+		for (unsigned now = 0; now < MONTHS; now++) {
+			const bool has_consent = dice(5) == 0;
+			live_a_month(&w, now, 2 + round % 30);
+			make_plan(&w, now, has_consent);
+			const bool asks = totals_have_few(&w.plan);
+			assert_true(send(&w) >= TOTAL_HAND_OVERS_MIN || asks);
+			for (unsigned i = 0; has_consent && i < MONTHS; i++)
+				assert_false(w.truth[i].fresh || w.truth[i].screens
+					     || w.truth[i].stale);
+			for (unsigned i = 0; has_consent && i < w.plan.sent_count; i++)
+				assert_int_equal(w.sent[i].count, 1);
 		}
 	}
 }
@@ -136,8 +131,8 @@ static void a_request_sends_all_that_waits(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(no_total_concerns_fewer_than_ten_and_no_ten_wait),
-		cmocka_unit_test(a_request_sends_all_that_waits),
+		cmocka_unit_test(no_total_has_fewer_than_ten_or_replaces_another_and_no_ten_wait),
+		cmocka_unit_test(consent_gives_each_month_exact_totals_of_its_own),
 	};
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, nullptr, nullptr);
 }

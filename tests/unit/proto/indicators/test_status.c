@@ -37,9 +37,11 @@ static struct qualified in_group(const char *id, uint64_t counted, Trac__GroupBy
 {
 	const struct breakdown how = { .by_count = 1, .by = &by };
 	const struct group_backlog group = breakdown_select(&how, &backlog, name);
-	uint64_t measure[MEASURE_COUNT] = { 0 };
-	measure[figure_find(id)->numerator] = counted;
-	return figure_qualify(figure_find(id), measure, &group);
+	struct figure_group sums = { .name = "" };
+	sums.measure[figure_find(id)->numerator] = counted;
+	for (unsigned i = 0; i < TRAIT_COUNT; i++)
+		sums.measure[TERM_FIRST_TRAIT + i] = group.counts.kept;
+	return figure_qualify(figure_find(id), &sums, &group).value;
 }
 
 #define STATUS(id, counted, by, name) in_group(id, counted, TRAC__GROUP_BY__BY_##by, name).status
@@ -48,9 +50,10 @@ static void unattributed_hand_overs_affect_only_what_needs_them(void **state)
 {
 	(void)state;
 	add("alpha", COVERAGE_KEPT, 20, "");
+	add("alpha", COVERAGE_COUNTABLE, 18, "");
 	add("beta", COVERAGE_KEPT, 9, "");
-	add("beta", COVERAGE_MONTHLY, 9, "");
-	assert_int_equal(STATUS("I03", 0, MONTH, "2026-03"), FIGURE_UNKNOWN);
+	add("beta", COVERAGE_TOTAL, 9, "");
+	assert_int_equal(in_group("I03", 7, TRAC__GROUP_BY__BY_MONTH, "2026-03").at_most, 7 + 18);
 	assert_int_equal(STATUS("I03", 7, QUARTER, "2026-Q1"), FIGURE_AT_LEAST);
 	assert_int_equal(STATUS("I03", 7, REGION, "76 Occitanie"), FIGURE_AT_LEAST);
 	assert_int_equal(STATUS("I03", 7, REGION, "53 Bretagne"), FIGURE_EXACT);
@@ -64,22 +67,11 @@ static void unattributed_hand_overs_affect_only_what_needs_them(void **state)
 	assert_int_equal(STATUS("I25", 4000, YEAR, "2026"), FIGURE_UNKNOWN);
 }
 
-static void types_wait_for_the_yearly_report(void **state)
-{
-	(void)state;
-	add("alpha", COVERAGE_KEPT, 20, "");
-	add("alpha", COVERAGE_MONTHLY, 20, "");
-	assert_int_equal(STATUS("I03", 0, TYPE, "laptop"), FIGURE_UNKNOWN);
-	add("alpha", COVERAGE_YEARLY, 20, "");
-	assert_int_equal(STATUS("I03", 12, TYPE, "laptop"), FIGURE_EXACT);
-	assert_int_equal(STATUS("I03", 0, PARTY, "ccas"), FIGURE_UNKNOWN);
-}
-
 static void a_return_lowers_the_bound_where_the_device_can_have_gone(void **state)
 {
 	(void)state;
 	add("alpha", COVERAGE_KEPT, 18, "");
-	add("alpha", COVERAGE_MONTHLY, 20, "");
+	add("alpha", COVERAGE_TOTAL, 20, "");
 	add("alpha", COVERAGE_DESTINATION, 20, "82");
 	assert_int_equal(in_group("I03t", 20, TRAC__GROUP_BY__BY_DESTINATION, "82").number, 18);
 	assert_int_equal(STATUS("I03t", 20, DESTINATION, "82"), FIGURE_AT_LEAST);
@@ -108,7 +100,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(unattributed_hand_overs_affect_only_what_needs_them,
 					  clear),
-		cmocka_unit_test_teardown(types_wait_for_the_yearly_report, clear),
 		cmocka_unit_test_teardown(a_return_lowers_the_bound_where_the_device_can_have_gone,
 					  clear),
 		cmocka_unit_test_teardown(silence_begins_with_the_month_of_the_last_event, clear),

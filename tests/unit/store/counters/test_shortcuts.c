@@ -42,23 +42,24 @@ static void add_cell(struct tally *a, struct contribution c, enum counter counte
 	tally_add(a, &c, (struct position){ 1, 0 }, 1);
 }
 
-/* A report of 1.6.0, or a total that counts in this month or in December. */
-static void add_coverage(struct tally *a, struct contribution c, uint64_t reported)
+/* A total of the month alone, or of it and the next one. */
+static void add_total(struct tally *a, struct contribution c, uint64_t reported)
 {
-	const unsigned month = c.month % 12, counts_in = dice(2) ? month : 11;
 	const uint64_t changes = dice(3);
 	add_cell(a, c, COUNT_COVERAGE, COVERAGE_CHANGED, changes + (dice(4) == 0));
-	if (dice(3) == 0) {
-		add_cell(a, c, COUNT_COVERAGE, COVERAGE_MONTHLY, reported);
-		return;
-	}
-	add_cell(a, c, COUNT_COVERAGE, COVERAGE_TOTAL + counts_in, reported);
 	c.amount = changes;
-	add_cell(a, c, COUNT_COVERAGE, COVERAGE_SEEN, 1);
+	add_cell(a, c, COUNT_COVERAGE, dice(4) ? COVERAGE_TOTAL : COVERAGE_UNCHECKED, reported);
 	c.amount = 0;
-	c.month = (uint16_t)(c.month - month + counts_in);
-	if (counts_in > month)
-		add_cell(a, c, COUNT_COVERAGE, COVERAGE_CARRIED, reported);
+	const enum counter counter = dice(2) ? COUNT_TOTAL : COUNT_POOLED;
+	if (counter == COUNT_POOLED) {
+		snprintf(c.agreement, sizeof c.agreement, "%u", (unsigned)dice(1000000));
+		add_cell(a, c, counter, POOLED_MONTH + c.month + 1u, reported);
+		c.month++;
+		add_cell(a, c, counter, POOLED_SIZE, reported + dice(5));
+	}
+	add_cell(a, c, counter, SUM_HAND_OVERS, reported);
+	for (unsigned column = SUM_FNE; column < SUMS_SENT; column++)
+		add_cell(a, c, counter, column, dice(reported + 1));
 }
 
 /* Adds activity to one month of a workshop. Its report is often exact, and otherwise missing, too
@@ -76,7 +77,9 @@ static void add_month(struct tally *a)
 	add_cell(a, c, COUNT_STOCK, 1 + dice(28), 1 + dice(20));
 	add_cell(a, c, COUNT_COST, 1 + dice(4), dice(100));
 	add_cell(a, c, COUNT_COVERAGE, dice(2) ? COVERAGE_KEPT : COVERAGE_KEPT_PRICE, kept);
-	add_coverage(a, c, reported);
+	add_cell(a, c, COUNT_COVERAGE, COVERAGE_COUNTABLE, kept);
+	add_cell(a, c, COUNT_HIDDEN, 7 | dice(UINT16_MAX), kept);
+	add_total(a, c, reported);
 	for (unsigned i = 0; i < 3; i++)
 		add_cell(a, c, COUNT_STATED, dice(STATED_COUNT), dice(300) - 100);
 	memcpy(c.destination, "82", 3);
@@ -152,17 +155,18 @@ static char *answer(struct txn *t, const struct indicator_query *q, int64_t now_
 	struct fault f;
 	if (counters_evaluate(&source, q, &e, &f) < 0)
 		fail_msg("%s", f.text);
-	write_format(&out, "reporting %u, awaited by %lld, open %llu %llu %d\n", e.frame.reporting,
-		     (long long)e.due_ms, (unsigned long long)e.open.unattributed,
-		     (unsigned long long)e.open.withdrawn, e.open.is_silent);
+	write_format(&out, "reporting %u, open %llu %llu %d\n", e.frame.reporting,
+		     (unsigned long long)e.open.unattributed, (unsigned long long)e.open.withdrawn,
+		     e.open.is_silent);
 	for (unsigned i = 0; i < e.group_count; i++) {
 		for (const struct figure *g = figures; g->id; g++) {
 			if (evaluation_row(&e, g, i, &row))
-				write_format(&out, "%s %s: %llu/%llu %s %llu %llu\n", g->id,
+				write_format(&out, "%s %s: %llu/%llu %s %llu %llu %llu\n", g->id,
 					     e.group[i].name, (unsigned long long)row.numerator,
 					     (unsigned long long)row.denominator,
 					     figure_status_name(row.value.status),
 					     (unsigned long long)row.value.number,
+					     (unsigned long long)row.value.at_most,
 					     (unsigned long long)row.value.unattributed);
 		}
 	}

@@ -129,7 +129,7 @@ static char *asked(struct store *s, const struct figures_query *q, const struct 
 	return told(sum);
 }
 
-struct total {
+struct one_sum {
 	uint64_t sum;
 	unsigned count;
 };
@@ -137,7 +137,7 @@ struct total {
 static void total_add(void *ctx, const struct contribution *c, struct position at,
 		      uint64_t value)
 {
-	struct total *to = ctx;
+	struct one_sum *to = ctx;
 
 	(void)c;
 	assert_in_range(at.log, 1, WORLD_LOGS);
@@ -146,10 +146,10 @@ static void total_add(void *ctx, const struct contribution *c, struct position a
 }
 
 /* Sums what explains a figure, in parts of random size. */
-static struct total listed(struct txn *t, const struct figures_query *q, const struct figure *g)
+static struct one_sum listed(struct txn *t, const struct figures_query *q, const struct figure *g)
 {
 	struct counted_place place = { 0 };
-	struct total total = { 0 };
+	struct one_sum total = { 0 };
 	const struct counted_sink sink = { .tell = total_add, .ctx = &total };
 	struct fault f;
 
@@ -182,7 +182,7 @@ static void lists_are_figures(struct store *s, const struct figures_query *q)
 		figure_sum_destroy(one);
 		if (figure_listed(g, &f) < 0)
 			continue;
-		const struct total total = listed(t, q, g);
+		const struct one_sum total = listed(t, q, g);
 		if (g->unit != UNIT_DAYS && total.sum != measure[g->numerator])
 			fail_msg("%s: %llu, but the list has %llu", g->id,
 				 (unsigned long long)measure[g->numerator],
