@@ -214,7 +214,7 @@ static char *trim(char *text)
 
 static void warn_without_invitation(const struct context *c, const struct arguments *a)
 {
-	static const char *const names[] = { "title", "commune" };
+	static const char *const names[] = { "title", "commune", "monthly-totals" };
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
 		if (given(a, names[i]))
 			wrap_format(c->err,
@@ -286,6 +286,9 @@ static const struct option_row option[] = {
 	{ "yes", 'y', NULL, false, N_("do not ask for confirmation") },
 	{ "title", 0, "TEXT", false, N_("the display name, such as \"Envie Strasbourg\"") },
 	{ "commune", 0, "INSEE", false, N_("the INSEE code of the member's commune") },
+	{ "monthly-totals", 0, NULL, false,
+	  N_("send the households of every month, however few; the numbers are then exact, but a "
+	     "hub can deduce the situation, département and price of single households") },
 	{ "address", 0, "HOST:PORT", false,
 	  N_("for a hub, or with --peer: the address where other nodes connect to this one") },
 	{ "peer", 0, "NAME", false, N_("make that workshop a peer, which connects to this one") },

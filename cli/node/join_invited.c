@@ -291,7 +291,8 @@ static void print_advice(const struct context *c, const struct home *h, bool is_
 			    home_is_service(c->home) ? "trac " : command);
 }
 
-static int finish(struct context *c, const struct join *j, struct fault *f)
+static int finish(struct context *c, const struct arguments *a, const struct join *j,
+		  struct fault *f)
 {
 	const bool is_admitted = j->reply->outcome == TRAC__JOIN_REPLY__OUTCOME__ADMITTED;
 	char authority[VKEY_TEXT_MAX], key[VKEY_TEXT_MAX], marker[PATH_MAX];
@@ -299,6 +300,9 @@ static int finish(struct context *c, const struct join *j, struct fault *f)
 	struct home h;
 	const bool is_new = home_path(c->home, UNFINISHED, marker) && unlink(marker) == 0;
 	if (home_read(c->home, &h, f) < 0 || join_add_peer(c->home, j->peer, f) < 0)
+		return -1;
+	if (given(a, "monthly-totals")
+	    && init_replace_setting(c->home, "monthly_totals", "yes", f) < 0)
 		return -1;
 	verifier_format(&h.authority, authority);
 	verifier_format(&h.self.key, key);
@@ -357,7 +361,7 @@ int join_invited(struct context *c, const struct arguments *a, const struct invi
 	    || prepare_home(c, a, &j, f) < 0)
 		goto out;
 	if (request_admission(c->home, &j, f) == 0)
-		rc = finish(c, &j, f);
+		rc = finish(c, a, &j, f);
 	else if (!j.was_sent)
 		roll_back(c, &j, f);
 out:

@@ -67,7 +67,7 @@ for (const path of ["/network", "/backup"]) {
 	check(!await phone.page.locator("main button").count(), `${path} has a button on a phone`)
 }
 await phone.look("backup-phone")
-for (const path of ["/backup/start", "/backup/sheet", "/backup/confirm", "/network", "/network/join", "/directory/publish"]) {
+for (const path of ["/backup/start", "/backup/sheet", "/backup/confirm", "/network", "/network/join", "/network/totals", "/directory/publish"]) {
 	const answer = await phone.page.evaluate(async ([path, fields]) => {
 		const form = document.querySelector("[name=form]").value
 		return (await fetch(path, { method: "POST", body: new URLSearchParams({ form, ...fields }) })).text()
@@ -112,6 +112,10 @@ await readInvitation(p, `Bonjour, voici l'invitation : « ${invitation} »`, "Ce
 await p.look("join")
 check(!trac("authority", "members", "--json").includes("\"lac\""), "reading the invitation has used it")
 await page.getByLabel("Invitation").fill("autre chose")
+const consent = page.getByLabel("Envoyer des totaux mensuels")
+const isMonthly = () => /^monthly_totals = "?yes/m.test(readFileSync(join(HOME_DIR, "tracd.conf"), "utf8"))
+check(!await consent.isChecked(), "monthly totals are preselected")
+await consent.check()
 await run(p, "Rejoindre et partager", "a rejoint le réseau")
 await p.look("joined")
 while (await new Promise(done => spawn(TRAC, ["--home", join(work, "authority"), "show", "5CG8123ABC"]).on("exit", done)));
@@ -124,6 +128,10 @@ check(inside(`ls "$1"`, drive) === "other.txt\ntracd-atelier-du-lac\n", "the bac
 await tab(p, "Réseau")
 await page.locator("dd", { hasText: /^lac$/ }).waitFor()
 await p.look("member")
+check(isMonthly() && await consent.isChecked(), "the consent to monthly totals is lost")
+await consent.uncheck()
+await run(p, "Appliquer", "Le réglage est enregistré")
+check(!isMonthly(), "the consent is not withdrawn")
 await publishEntry(p)
 await p.look("entry")
 const settings = readFileSync(join(HOME_DIR, "tracd.conf"), "utf8")

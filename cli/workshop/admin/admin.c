@@ -116,12 +116,26 @@ static int confirm_code(struct request *r, struct fault *f)
 	return json_print(r->context.out, json_object(), f);
 }
 
+static bool is_yes(const char *value)
+{
+	return value && strcmp(value, "yes") == 0;
+}
+
+static int set_totals(struct request *r, struct fault *f)
+{
+	const char *home = r->context.home, *value = is_yes(r->value[0]) ? "yes" : "no";
+	if (owner_become(home, f) < 0 || init_replace_setting(home, "monthly_totals", value, f) < 0)
+		return -1;
+	return json_print(r->context.out, json_object(), f);
+}
+
 static int join(struct request *r, struct fault *f)
 {
 	char line[INVITATION_LINE_SIZE], *operand = line;
-	const struct arguments a = {
-		.given_count = 1, .given = { { "yes", "" } }, .count = 1, .operand = &operand
-	};
+	const struct arguments a = { .given_count = 1 + is_yes(r->value[1]),
+				     .given = { { "yes", "" }, { "monthly-totals", "" } },
+				     .count = 1,
+				     .operand = &operand };
 	struct invitation invitation;
 	if (owner_become(r->context.home, f) < 0
 	    || invitation_parse(r->value[0], &invitation, f) < 0)
@@ -179,6 +193,8 @@ static int run(struct request *r, const char *name, struct fault *f)
 		{ "code", 0, show_code },
 		{ "code", 1, confirm_code },
 		{ "join", 1, join },
+		{ "join", 2, join },
+		{ "totals", 1, set_totals },
 		{ "directory", VALUES_MAX, publish },
 	};
 	unsigned count = 0;

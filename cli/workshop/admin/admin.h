@@ -3,7 +3,8 @@
  *
  *	backup     DRIVE
  *	code       no value, to read the recovery code, or the code, to confirm it
- *	join       INVITATION: only for a standalone workshop
+ *	join       INVITATION, and "yes" for monthly totals: only for a standalone workshop
+ *	totals     the setting monthly_totals
  *	directory  the settings directory_accepts, contact, directory_hours and directory_contact
  *
  * DRIVE is the mount point of a drive that drives_find() offers to the user who asks.

@@ -14,6 +14,7 @@
 #include "cli/workshop/web/ui.h"
 #include "proto/event/kind.h"
 #include "proto/wire/unpack.h"
+#include "store/home/settings.h"
 
 /* --- sending --- */
 
@@ -110,6 +111,55 @@ static void write_shared(struct visit *v, const struct standalone_history *all)
 	ui_card_end(v);
 }
 
+/* --- monthly totals --- */
+
+static void write_consent(struct visit *v, bool is_given)
+{
+	html(v,
+	     "<div class=\"chips\"><label><input type=\"checkbox\" name=\"monthly\" "
+	     "value=\"yes\"%s>%s</label></div>\n<p><small>%s</small></p>\n",
+	     is_given ? " checked" : "", _("Send monthly totals"),
+	     _("Without this, hubs get totals of at least ten households, and show your numbers as "
+	       "ranges. With it, your numbers are exact, but the operator of a hub can deduce the "
+	       "situation, département and price of single households."));
+}
+
+static const char *read_consent(const struct visit *v)
+{
+	return *visit_arg(v, "monthly") ? "yes" : "no";
+}
+
+static void write_totals_form(struct visit *v)
+{
+	static struct settings s;
+	if (settings_read(&s, v->web->c->home, &(struct fault){ 0 }) < 0
+	    || s.role != TRAC__ROLE__WORKSHOP || !settings_may_change(v))
+		return;
+	form_begin(v, "/network/totals", " class=\"card\"");
+	html(v, "<header><h2>%s</h2></header>\n", _("Totals of households"));
+	write_consent(v, s.monthly_totals);
+	html(v, "<p><button>%s</button></p>\n</form>\n", _("Apply"));
+}
+
+static int set_totals(void *visit, FILE *out, struct fault *f)
+{
+	const struct visit *v = visit;
+	const char *const value[] = { read_consent(v), NULL };
+	return admin_request(v->web->c->home, "totals", value, out, f);
+}
+
+static void show_totals(struct visit *v, const struct task *, const json_t *)
+{
+	settings_write_tabs(v, "/network");
+	ui_note(v, UI_OK, _("The setting is saved."), "");
+	write_totals_form(v);
+}
+
+static int start_totals(struct visit *v, struct fault *f)
+{
+	return settings_start(v, set_totals, "/network", show_totals, f);
+}
+
 /* --- the invitation --- */
 
 struct offer {
@@ -147,6 +197,7 @@ static void write_offer(struct visit *v, const struct offer *o)
 	if (in->created_ms > 0 && in->created_ms < clock_now_ms() + INVITATION_VALID_MS)
 		ui_fact(v, _("Valid until"), ui_local_day(in->created_ms + INVITATION_VALID_MS));
 	html(v, "</dl>\n");
+	write_consent(v, false);
 	ui_note(v, UI_WARN, _("This is permanent."), _("What is shared cannot be taken back."));
 	invitation_format(&o->invitation, line);
 	form_hidden(v, "accepted", line);
@@ -194,7 +245,7 @@ static void write_join(struct visit *v)
 static int join(void *visit, FILE *out, struct fault *f)
 {
 	const struct visit *v = visit;
-	const char *const value[] = { visit_arg(v, "accepted"), NULL };
+	const char *const value[] = { visit_arg(v, "accepted"), read_consent(v), NULL };
 	return admin_request(v->web->c->home, "join", value, out, f);
 }
 
@@ -232,6 +283,7 @@ static void write_member(struct visit *v, const Trac__StatusReply *s)
 	ui_fact(v, _("Your identifier"), foreign(v->web->member));
 	html(v, "</dl>\n");
 	ui_card_end(v);
+	write_totals_form(v);
 	stick_offer(
 		v,
 		_("Without a network, plug in a USB drive to carry records between workshops and "
@@ -265,6 +317,7 @@ static int show_network(struct visit *v, struct fault *f)
 
 const struct web_page pages_network[] = {
 	{ "/network/join", WEB_HERE, start_join },
+	{ "/network/totals", WEB_HERE, start_totals },
 	{ "/network", WEB_APART, show_network },
 	{ 0 },
 };

@@ -23,7 +23,8 @@ say "a refused request leaves the invitation open, and the machine as it was"
 line=$(invite toulouse alpha)
 refused 77 "outside region 76" trac alpha join "$line" --commune 59350 --yes
 has_no_home alpha || fail "the refused node has a home"
-assert_json .admitted trac alpha join "$line" --commune 34172 --yes --json
+assert_json .admitted trac alpha join "$line" --commune 34172 --yes --monthly-totals --json
+says yes trac alpha config get monthly_totals
 member_is alpha '.by == "toulouse" and .commune == "34172"' || fail "alpha is not admitted by the hub"
 publishes alpha 5CG8123ABC
 wait_for 30 "the hub cosigns" json_matches '[.. | .hubs? | numbers] | any(. > 0)' \
@@ -31,6 +32,7 @@ wait_for 30 "the hub cosigns" json_matches '[.. | .hubs? | numbers] | any(. > 0)
 
 say "a workshop that names no commune"
 says "Every event needs a commune" trac beta join "$(invite toulouse beta)" --yes
+says no trac beta config get monthly_totals
 member_is beta '.commune == "31999"' || fail "beta is not admitted with an unknown commune"
 
 say "while the authority is offline"
