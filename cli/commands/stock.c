@@ -26,13 +26,23 @@ static int print_json(struct context *c, const struct stock *s, struct rows *sta
 		      struct rows *devices, struct rows *disks, struct fault *f)
 {
 	return json_print(c->out,
-			  json_pack("{s:I, s:I, s:I, s:I, s:o, s:I, s:o, s:o, s:o}", "held",
+			  json_pack("{s:I, s:I, s:I, s:I, s:o, s:I, s:o, s:o, s:o, s:o*}", "held",
 				    (json_int_t)s->held, "in_repair", (json_int_t)s->in_repair,
 				    "with_data", (json_int_t)s->with_data, "doubtful",
 				    (json_int_t)s->doubted, "stages", rows_json(stages), "found",
 				    (json_int_t)s->found, "devices", rows_json(devices), "disks",
-				    rows_json(disks), "totals", stock_totals_json(s)),
+				    rows_json(disks), "totals", stock_totals_json(s), "workshops",
+				    stock_workshops_json(c, s)),
 			  f);
+}
+
+static int print_summary(struct context *c, struct rows *rows, struct fault *f)
+{
+	if (!rows->count)
+		return 0;
+	const int rc = rows_print(rows, c->out, f);
+	fputc('\n', c->out);
+	return rc;
 }
 
 static int print_text(struct context *c, const struct stock *s, struct rows *stages,
@@ -44,12 +54,14 @@ static int print_text(struct context *c, const struct stock *s, struct rows *sta
 	(s->is_away ? stock_write_totals : stock_words)(s, c->french, &words);
 	wrap_format(c->out, "%s\n", text_end(&words));
 	buffer_clear(&words);
-	if (s->is_away ? !s->found : !s->held)
+	struct rows workshops;
+	rows_start(&workshops, c, NULL);
+	stock_say_workshops(&workshops, s);
+	if (s->is_away ? !s->found : !s->held && !workshops.count)
 		return 0;
 	fputc('\n', c->out);
-	if (!s->is_away && rows_print(stages, c->out, f) < 0)
+	if (print_summary(c, &workshops, f) < 0 || print_summary(c, stages, f) < 0)
 		return -1;
-	fputs(s->is_away ? "" : "\n", c->out);
 	if (!s->found)
 		fprintf(c->out, "%s\n", _("No device matches these options."));
 	else if (rows_print(devices, c->out, f) < 0)
@@ -170,6 +182,7 @@ static int run(struct context *c, const struct arguments *a, struct fault *f)
 	struct stock_filters filters;
 	struct stock_query q = {
 		.filters = &filters.request,
+		.area = filters.area,
 		.most = c->json || given(a, "csv") ? LISTED_ROWS_MAX : SHOWN_ROWS,
 	};
 	struct stock s, disks = { 0 };
@@ -253,6 +266,9 @@ const struct verb verb_stock = {
 		"Loose disks are listed until they are wiped or destroyed, except with "
 		"--stage or --csv.\n"
 		"For devices that were sent but have not arrived, run trac overdue.\n\n"
+		"At a hub, also prints the ready devices of all workshops, by workshop, type and "
+		"model.\n"
+		"A workshop sends its number of open requests about once an hour.\n\n"
 		"With --step left, prints all departures, newest first, and the total of the sales.\n"
 		"With --step incomplete, prints the hand-overs that lack a detail for the FNE indicator.\n"
 		"The types are desktop, laptop, tablet, smartphone, screen, printer, server,\n"
@@ -273,7 +289,10 @@ const struct verb verb_stock = {
 		"   \"arrived\", \"seen\";\n"
 		"   for departures also \"way\", \"price_cents\": N, \"came_back\": time,\n"
 		"   \"sale\", \"replacement\": bool; for loans also \"due\";\n"
-		"   with --step incomplete also \"not_stated\", \"declared\": bool}],\n"
+		"   with --step incomplete also \"not_stated\", \"declared\": bool;\n"
+		"   at a hub also \"workshop\"}],\n"
+		" at a hub \"workshops\": [{\"name\", \"title\", \"department\", \"ready\": N,\n"
+		"   \"open_requests\": N or null}],\n"
 		" \"disks\": [{\"disk\", \"data\", \"since\": time, \"reference\"}]}",
 	.option = option,
 	.paged = true,

@@ -14,6 +14,9 @@ void stock_words(const struct stock *s, bool french, struct buffer *out);
 void stock_write_totals(const struct stock *s, bool french, struct buffer *out);
 /* Returns those totals as members of a JSON object. */
 json_t *stock_totals_json(const struct stock *s);
+/* At a hub, the workshops with their ready devices and open requests. Elsewhere, no row or NULL. */
+void stock_say_workshops(struct rows *r, const struct stock *s);
+json_t *stock_workshops_json(struct context *c, const struct stock *s);
 /* The devices that are listed. */
 void stock_say(struct rows *r, const struct stock *s);
 void stock_write_incomplete(struct incomplete_count n, bool french, struct buffer *out);

@@ -1,9 +1,9 @@
 /*
  * A listing holds the details that a member publishes about itself and can change: its version,
- * title and commune, and a hub's public address or a workshop's entry in the directory. Listings
- * are signed but are in no log. Members exchange them with hubs, and keep the newest one of each
- * member in the private database. A hub keeps all listings, and a workshop only its own and those
- * of the hubs.
+ * title and commune, and a hub's public address or a workshop's entry in the directory and its
+ * number of open requests. Listings are signed but are in no log. Members exchange them with hubs,
+ * and keep the newest one of each member in the private database. A hub keeps all listings, and a
+ * workshop only its own and those of the hubs.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +17,7 @@
 #include "proto/wire/unpack.h"
 #include "store/private/facts.h"
 #include "store/private/members.h"
+#include "store/private/requests.h"
 
 #define LISTING_BYTES_MAX 1024
 #define SIGNED_BYTES_MAX (LISTING_BYTES_MAX + 128)
@@ -317,6 +318,15 @@ static void keep_all(struct partners *self, const Trac__ListingsReply *r)
 
 /* --- this node's listing --- */
 
+static void count_requests(struct partners *self, Trac__Listing *l)
+{
+	struct fault ignored; /* The hub then shows that the number is not known. */
+	struct private_db *db = privatedb_read(self->privatedb, &ignored);
+	int64_t count = 0;
+	l->has_open_requests = db && requests_count_waiting(db, &count, &ignored) == 0;
+	l->open_requests = (uint32_t)count;
+}
+
 static void describe_self(struct partners *self, Trac__Listing *l)
 {
 	const struct settings *s = self->settings;
@@ -331,6 +341,7 @@ static void describe_self(struct partners *self, Trac__Listing *l)
 		l->has_follows_gifts = l->follows_gifts = *l->public_url != '\0';
 		return;
 	}
+	count_requests(self, l);
 	l->has_accepts = true;
 	l->accepts = settings_accepted_types(s);
 	if (s->directory_contact) {
@@ -344,7 +355,8 @@ static bool is_same(const Trac__Listing *a, const Trac__Listing *b)
 	return !strcmp(a->public_url, b->public_url) && !strcmp(a->contact, b->contact)
 	       && !strcmp(a->hours, b->hours) && a->accepts == b->accepts
 	       && a->follows_gifts == b->follows_gifts && !strcmp(a->version, b->version)
-	       && !strcmp(a->title, b->title) && !strcmp(a->commune, b->commune);
+	       && !strcmp(a->title, b->title) && !strcmp(a->commune, b->commune)
+	       && a->open_requests == b->open_requests;
 }
 
 /* Signs a new listing if the settings or the keys have changed, and on each new day. Its date thus

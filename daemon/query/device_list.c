@@ -24,6 +24,8 @@
 #define ORDER(name) TRAC__DEVICE_ORDER__ORDER_##name
 #define WAY(name) TRAC__WAY__WAY_##name
 #define VIEWS (VIEW(INCOMPLETE) + 1)
+#define AWAY_VIEWS \
+	(1U << VIEW(LENT) | 1U << VIEW(LEFT) | 1U << VIEW(PARTNER) | 1U << VIEW(INCOMPLETE))
 #define STAGES ((STATE_LOST + 1) * DATA_STATES)
 #define SET(r, field, value) ((r)->has_##field = true, (r)->field = (value))
 
@@ -57,12 +59,19 @@ struct names {
 	uint64_t hash[2 * DONOR_NAMES_MAX], company[2 * DONOR_NAMES_MAX];
 };
 
+struct holder {
+	uint32_t hash;
+	unsigned number; /* in the request */
+};
+
 struct list {
 	struct queries *queries;
 	struct txn *txn;
 	const Trac__StockRequest *asked;
 	struct private_db *db;
 	struct names lots, donors;
+	struct holder holder[MEMBERS_MAX];         /* the other members, sorted by hash */
+	bool has_sections;                         /* The list is by holder and type. */
 	const char *wanted_fact[DEVICE_FACTS_MAX]; /* for each of device_facts; NULL: any value */
 	struct held_key after;
 	unsigned listed;     /* by earlier parts, of which the first has the totals */
@@ -71,7 +80,7 @@ struct list {
 	struct group group[2];
 	Trac__StockReply reply;
 	Trac__Stage stage[STAGES];
-	uint64_t in_view[VIEWS], at_step[STEPS];
+	uint64_t in_view[VIEWS], at_step[STEPS], at_workshop[MEMBERS_MAX];
 	uint64_t total, wanted; /* all devices, and those whose class passes the filters */
 	uint64_t hidden_ways;   /* wanted hand-overs whose mode is private */
 	unsigned decrypted, examined, filtered_events;
@@ -124,7 +133,7 @@ static struct placement read_placement(struct list *w, const struct held *h)
 }
 
 /* Returns the hand-over as it was typed, for unpack_free(), or NULL. */
-static Trac__Event *read_hand_over(struct list *w, const struct held *h)
+static Trac__Event *read_hand_over(struct list *w, const struct held *h, bool only_sale)
 {
 	Trac__Event *typed = NULL;
 	struct recipient_flags flags = { 0 };
@@ -140,7 +149,8 @@ static Trac__Event *read_hand_over(struct list *w, const struct held *h)
 	if (e && e->id.len == EVENT_ID_SIZE)
 		recipients_read(w->queries->privatedb, e->id.data, &typed, &flags, &w->fault);
 	unpack_free(e);
-	if (!flags.is_leaving)
+	/* A forgotten household leaves its sale, which names nobody. */
+	if (!flags.is_leaving || (only_sale && typed->made_available->has_price_cents))
 		return typed;
 	unpack_free(typed);
 	return NULL;
@@ -156,7 +166,7 @@ static bool follows_hidden_sale(struct list *w, const struct held *h)
 		if (!held_get(w->txn, h->row, n, &earlier) || earlier.since.log != at.log
 		    || earlier.since.index != at.index)
 			continue;
-		Trac__Event *typed = read_hand_over(w, &earlier);
+		Trac__Event *typed = read_hand_over(w, &earlier, true);
 		is_sale = typed && typed->made_available->mode == TRAC__MODE__SOLIDARITY_SALE;
 		unpack_free(typed);
 		at = earlier.hidden;
@@ -168,7 +178,7 @@ static bool follows_hidden_sale(struct list *w, const struct held *h)
 static struct held complete_way(struct list *w, const struct held *h)
 {
 	struct held whole = *h;
-	Trac__Event *typed = h->class.way == WAY(UNKNOWN) ? read_hand_over(w, h) : NULL;
+	Trac__Event *typed = h->class.way == WAY(UNKNOWN) ? read_hand_over(w, h, true) : NULL;
 	if (typed) {
 		whole.follows_sale |= follows_hidden_sale(w, h);
 		held_set_way(&whole, typed);
@@ -194,7 +204,7 @@ static bool is_recipient_lost(struct list *w, const Trac__Event *logged)
 static unsigned read_fne_gaps(struct list *w, const struct held *h)
 {
 	Trac__Event *logged = event_stored(w->txn, h->since);
-	Trac__Event *typed = logged && logged->has_kept ? read_hand_over(w, h) : NULL;
+	Trac__Event *typed = logged && logged->has_kept ? read_hand_over(w, h, false) : NULL;
 	const Trac__Event *e = typed;
 	if (logged && !typed && (!logged->has_kept || is_recipient_lost(w, logged)))
 		e = logged;
@@ -256,12 +266,30 @@ static Trac__DiskFilter disk_class(unsigned type)
 		       : TRAC__DISK_FILTER__DISK_ANY;
 }
 
+static int compare_holders(const void *left, const void *right)
+{
+	const struct holder *a = left, *b = right;
+	return (a->hash > b->hash) - (a->hash < b->hash);
+}
+
+/* Returns NULL for this node's member, and for one that was not asked for. */
+static const struct holder *find_holder(const struct list *w, const struct held *h)
+{
+	return bsearch(&(struct holder){ .hash = h->class.holder }, w->holder, w->asked->n_workshop,
+		       sizeof *w->holder, compare_holders);
+}
+
+static bool is_in_stock(const struct list *w, const struct held *h)
+{
+	return h->class.holder ? find_holder(w, h) != NULL : !w->asked->omits_own;
+}
+
 /* Applies the filters that depend only on the class. */
 static bool class_matches(const struct list *w, const struct held *h)
 {
 	const Trac__StockRequest *q = w->asked;
 	return (h->class.type == HELD_DISK) == q->disks && views_of(h) >> q->view & 1
-	       && (!q->has_state || q->state == h->class.state)
+	       && is_in_stock(w, h) && (!q->has_state || q->state == h->class.state)
 	       && (!q->with_data || (data_is_left(h->class.data) && !h->class.in_repair))
 	       && (!q->device_type || q->device_type == h->class.type)
 	       && h->class.memory_mb / 1000 >= q->memory_gb
@@ -388,10 +416,21 @@ static void set_text(struct held_key *k, const char *text)
 	}
 }
 
+static void set_section(const struct list *w, const struct held *h, struct held_key *k)
+{
+	const struct holder *holder = find_holder(w, h);
+	const unsigned place = holder ? holder->number + 1 : 0;
+	k->section[0] = (uint8_t)(place >> 8);
+	k->section[1] = (uint8_t)place;
+	k->section[2] = (uint8_t)h->class.type;
+}
+
 static struct held_key key_of(struct list *w, const struct held *h)
 {
 	const Trac__DeviceOrder order = w->asked->order;
 	struct held_key k = held_key_of(index_of(order), h);
+	if (w->has_sections)
+		set_section(w, h, &k);
 	if (order == ORDER(STEP) && h->class.way) {
 		put_u32(k.value, h->class.way << 8 | h->class.state);
 	} else if (order == ORDER(STEP)) {
@@ -405,7 +444,7 @@ static struct held_key key_of(struct list *w, const struct held *h)
 		read_serial(w, h, typed.serial);
 		k = held_key_of(HELD_BY_SERIAL, &typed);
 	} else if (order == ORDER(SHELF) && h->class.way) {
-		Trac__Event *e = read_hand_over(w, h);
+		Trac__Event *e = read_hand_over(w, h, false);
 		set_text(&k, e && recipient_name(e) ? recipient_name(e) : "");
 		unpack_free(e);
 	} else if (order >= ORDER(SHELF)) {
@@ -428,7 +467,8 @@ static int compare_keys(const void *left, const void *right, void *list)
 {
 	const struct held_key *a = left, *b = right;
 	const struct list *w = list;
-	const int by_value = compare_values(w, a, b);
+	const int by_section = memcmp(a->section, b->section, sizeof a->section);
+	const int by_value = by_section ? by_section : compare_values(w, a, b);
 	if (by_value)
 		return by_value;
 	return w->asked->descending ? memcmp(b->place, a->place, sizeof a->place)
@@ -469,6 +509,8 @@ static void add_totals(struct list *w, const struct held *class, uint64_t count,
 	if (w->listed)
 		return;
 	r->found += count;
+	if (class->class.holder)
+		w->at_workshop[find_holder(w, class)->number] += count;
 	w->at_step[step_of(class)] += count;
 	r->failed += class->class.data == DATA_FAILED ? count : 0;
 	r->unreceived += class->class.unreceived ? count : 0;
@@ -503,11 +545,12 @@ static void count_class(void *ctx, const struct held *class, uint64_t count, uin
 	w->total += count;
 	w->wanted += class_matches(w, class) ? count : 0;
 	w->hidden_ways += class->class.way == WAY(UNKNOWN) && class_matches(w, class) ? count : 0;
-	if (w->listed || (class->class.type == HELD_DISK) != w->asked->disks)
+	if (w->listed || (class->class.type == HELD_DISK) != w->asked->disks
+	    || !is_in_stock(w, class))
 		return;
 	for (unsigned i = 0; i < VIEWS; i++)
 		w->in_view[i] += views_of(class) >> i & 1 ? count : 0;
-	if (class->class.way)
+	if (class->class.way || class->class.holder)
 		return;
 	held_walk(w->txn, &(struct held_range){ .like = class }, note_oldest, s);
 	SET(s, state, class->class.state);
@@ -566,6 +609,8 @@ static void walk_class(struct list *w, const struct held *class, held_visit *vis
 							 : key_of(w, class);
 		side = compare_values(w, &of_class, &after);
 		after.lacks_value = 0;
+	} else if (w->has_sections) {
+		side = memcmp(key_of(w, class).section, after.section, sizeof after.section);
 	}
 	range.after = w->asked->has_after && side == 0 ? &after : NULL;
 	if (!w->asked->has_after || side >= 0)
@@ -823,6 +868,8 @@ static void fill_row(struct list *w, const struct held *stored, struct reply_row
 	SET(r, broken, h->class.is_broken);
 	SET(r, declared, h->class.is_declared);
 	SET(r, way, h->class.way);
+	if (h->class.holder)
+		r->workshop = w->asked->workshop[find_holder(w, h)->number];
 	if (h->class.way)
 		fill_departure(w, h, o);
 	if (o->since)
@@ -908,6 +955,8 @@ static void write_reply(struct list *w, struct buffer *b)
 	}
 	r->at_step = w->at_step;
 	r->n_at_step = STEPS;
+	r->at_workshop = w->at_workshop;
+	r->n_at_workshop = w->asked->n_workshop;
 	r->in_view = w->in_view;
 	r->n_in_view = VIEWS;
 	r->has_found = r->has_failed = r->has_unreceived = true;
@@ -943,7 +992,7 @@ static int read_request(struct list *w)
 	const Trac__StockRequest *q = w->asked;
 	const size_t size = cursor_size(q);
 	if ((unsigned)q->view >= VIEWS || (unsigned)q->order > ORDER(DUE) || q->skip > SKIP_MAX
-	    || q->n_donor > DONOR_NAMES_MAX)
+	    || q->n_donor > DONOR_NAMES_MAX || q->n_workshop > MEMBERS_MAX)
 		return fault_set(&w->fault, FAULT_INPUT,
 				 "this page of the list does not exist. Return to the first page");
 	if (q->has_after && q->after.len != size && q->after.len != size + 4)
@@ -956,6 +1005,9 @@ static int read_request(struct list *w)
 	w->most = q->most > w->listed ? q->most - w->listed : 0;
 	w->most = w->most < PART_MAX ? w->most : PART_MAX;
 	w->keep = w->skip + w->most + 1;
+	for (unsigned i = 0; i < q->n_workshop; i++)
+		w->holder[i] = (struct holder){ held_hash_holder(q->workshop[i]), i };
+	qsort(w->holder, q->n_workshop, sizeof *w->holder, compare_holders);
 	if (q->lot)
 		add_name(w, &w->lots, q->lot);
 	for (size_t i = 0; i < q->n_donor; i++)
@@ -975,9 +1027,14 @@ static int read_request(struct list *w)
 
 void query_answer_stock(struct queries *self, const Trac__Request *request, struct buffer *b)
 {
+	Trac__StockRequest asked = *request->stock;
 	struct list w = { .queries = self,
-			  .asked = request->stock,
+			  .asked = &asked,
+			  .has_sections = asked.n_workshop > 0 && !asked.has_order
+					  && !(AWAY_VIEWS >> (asked.view % VIEWS) & 1),
 			  .reply = TRAC__STOCK_REPLY__INIT };
+	if (w.has_sections)
+		asked.order = ORDER(MODEL);
 	for (unsigned i = 0; i < STAGES; i++)
 		trac__stage__init(&w.stage[i]);
 	if (read_request(&w) == 0 && ledger_count_now(self->ledger, &w.fault) == 0

@@ -220,7 +220,9 @@ void device_fold(const struct lookup_result *c, struct txn *t, const struct figu
 	if (admit_spared(&g) || judged < h->count)
 		history_compute(h);
 	if (rules->self)
-		held_take(&h->lives, &h->parts, rules->self, own_position, &g, out->held);
+		held_take(&h->lives, &h->parts, rules->self,
+			  rules->is_hub && rules->is_hub(rules->ctx, rules->self), own_position, &g,
+			  out->held);
 	watch_suspects(out->watches, &g);
 	watches_take(out->watches, &g, &h->lives, &h->parts);
 	folding_clear(&g);

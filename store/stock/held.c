@@ -50,6 +50,13 @@ void held_hash(const char *text, uint64_t *name, uint64_t *company)
 	*company = held_hash_company(text);
 }
 
+uint32_t held_hash_holder(const char *member)
+{
+	struct hash hash;
+	hash_bytes(member, strlen(member), &hash);
+	return get_u32(hash.b) | 1;
+}
+
 static Trac__Way way_of(const Trac__Event *e)
 {
 	if (e->body_case == TRAC__EVENT__BODY_WEEE_HANDED_OVER)
@@ -103,6 +110,7 @@ void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE])
 	out[4] = (uint8_t)h->class.disk_type;
 	put_u32(out + 5, h->class.memory_mb);
 	out[9] = (uint8_t)(h->class.way | h->class.sale << 4 | h->class.is_open_loan << 6);
+	put_u32(out + 10, h->class.holder);
 }
 
 bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
@@ -125,6 +133,7 @@ bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out)
 		.class.way = bytes[9] & 15,
 		.class.sale = bytes[9] >> 4 & 3,
 		.class.is_open_loan = bytes[9] & 64,
+		.class.holder = get_u32(bytes + 10),
 	};
 	return out->class.state <= STATE_LOST && out->class.data < DATA_STATES
 	       && out->class.way <= TRAC__WAY__WAY_UNKNOWN;
@@ -266,6 +275,7 @@ struct source {
 	const struct lives *lives;
 	const struct parts *parts;
 	const char *member;
+	bool is_hub;
 	struct position (*where)(const void *ctx, const struct life_input *input);
 	const void *ctx;
 	struct buffer *out;
@@ -307,8 +317,13 @@ static void write_if_here(const struct source *s, unsigned number)
 	const struct life *life = &s->lives->life[number];
 	const struct life_input *failure = life_failure_before_arrival(life);
 	const char *holder = failure ? failure->author : life->holder;
-	if (!(failure || life_is_here(life)) || strcmp(holder, s->member))
+	if (!failure && !life_is_here(life))
 		return;
+	const bool is_own = strcmp(holder, s->member) == 0;
+	if (!is_own && (!s->is_hub || failure || !life_is_ready(life)))
+		return;
+	struct source of_holder = *s;
+	of_holder.member = holder;
 	const struct life_input *arrival = life_arrival(life, holder);
 	struct held h = {
 		.class.state = life->state,
@@ -318,8 +333,9 @@ static void write_if_here(const struct source *s, unsigned number)
 		.class.is_locked = life_locks(life, life->cycle_count) != 0,
 		.class.is_broken = life_defects(life) != 0,
 		.class.is_declared = life_is_declared(life),
+		.class.holder = is_own ? 0 : held_hash_holder(holder),
 	};
-	write_life(s, number, life, failure ? failure : life_since(life), &h);
+	write_life(&of_holder, number, life, failure ? failure : life_since(life), &h);
 }
 
 /* Whether the line is a hand-over to an intermediary, and the last one of a device that is away. */
@@ -384,11 +400,11 @@ static void write_disk_tasks(const struct source *s, const struct life *life)
 	}
 }
 
-void held_take(const struct lives *l, const struct parts *p, const char *member,
+void held_take(const struct lives *l, const struct parts *p, const char *member, bool is_hub,
 	       struct position (*where)(const void *ctx, const struct life_input *input),
 	       const void *ctx, struct buffer *out)
 {
-	const struct source source = { l, p, member, where, ctx, out };
+	const struct source source = { l, p, member, is_hub, where, ctx, out };
 	for (unsigned i = 0; i < l->count; i++) {
 		write_if_here(&source, i);
 		write_departures(&source, i);

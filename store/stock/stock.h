@@ -1,6 +1,7 @@
 /*
  * The stock: the devices that this node's member holds, and those that it has sent out. A loose
- * disk is included while it holds data, because nobody records where a clean one goes.
+ * disk is included while it holds data, because nobody records where a clean one goes. A hub also
+ * has the ready devices of the other members.
  *
  * A workshop has few classes of devices. A list adds up the counters of the classes that it wants,
  * and merges the first rows of each, so its cost does not grow with the stock. store/derived keeps
@@ -39,6 +40,7 @@ struct held_class {
 	bool has_code;      /* `serial` is a code; its text stays at the workshop */
 	unsigned disk_type; /* enum MediumType, or HELD_NO_DISK */
 	uint32_t memory_mb; /* in millions of bytes; 0: unknown */
+	uint32_t holder;    /* held_hash_holder() of another member, or 0 */
 };
 
 struct held {
@@ -69,14 +71,16 @@ struct held {
 /* Hashes a lot or a donor. As a company, all establishments (SIRET) have the hash of their
  * SIREN. */
 void held_hash(const char *text, uint64_t *name, uint64_t *company);
+/* Never returns 0. */
+uint32_t held_hash_holder(const char *member);
 /* Sets the way, the price and the type of sale from the event of a departure. */
 void held_set_way(struct held *h, const Trac__Event *e);
 /* Whether the size of its disk is known, or that it has none. */
 bool held_knows_disk(const struct held *h);
 
-/* Appends the lives and disks that `member` holds. where() returns the position of an event, or log
- * 0 if it is of another device, whose row has the life then; the event may be NULL. */
-void held_take(const struct lives *l, const struct parts *p, const char *member,
+/* Appends the lives and disks in the stock of `member`. where() returns the position of an event,
+ * or log 0 if it is of another device, whose row has the life then; the event may be NULL. */
+void held_take(const struct lives *l, const struct parts *p, const char *member, bool is_hub,
 	       struct position (*where)(const void *ctx, const struct life_input *input),
 	       const void *ctx, struct buffer *out);
 /* Takes the history with this number off the front of a row. false: it is damaged. */
@@ -91,7 +95,7 @@ struct position held_fact_event(const struct held *h, const struct device_fact *
 void held_write_facts(const struct held *h, struct buffer *out);
 void held_read_facts(struct reader *r, struct held *out);
 
-#define HELD_CLASS_SIZE 10
+#define HELD_CLASS_SIZE 14
 void held_class_write(const struct held *h, uint8_t out[HELD_CLASS_SIZE]);
 /* Clears the other fields. false: the bytes are damaged. */
 bool held_class_read(const uint8_t bytes[HELD_CLASS_SIZE], struct held *out);
@@ -117,6 +121,7 @@ struct held_key {
 	uint8_t place[HELD_PLACE_SIZE]; /* a time, an event and a number; decides ties */
 	uint8_t lacks_value;
 	uint8_t value[HELD_SORT_SIZE]; /* a text or a number, padded with zeros */
+	uint8_t section[3];            /* for lists that have sections; no index has it */
 };
 struct held_key held_key_of(enum held_order order, const struct held *h);
 

@@ -331,6 +331,14 @@ int home_member_read(const char *home, struct member *m, struct fault *f)
 	return 0;
 }
 
+bool home_is_hub(const char *home)
+{
+	struct member m;
+	return home_member_read(home, &m, &(struct fault){ 0 }) == 0
+	       && (m.role == TRAC__ROLE__HUB
+		   || (m.role == TRAC__ROLE__AUTHORITY && m.address_count > 0));
+}
+
 bool home_export(const char *home, const char *name, char out[PATH_MAX])
 {
 	char own[PATH_MAX];

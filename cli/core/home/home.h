@@ -82,6 +82,8 @@ const char *home_vkey(const char *home, char out[VKEY_TEXT_MAX]);
 
 /* Reads the member from the settings, without its keys. */
 int home_member_read(const char *home, struct member *m, struct fault *f);
+/* An authority that members can dial serves as a hub too. */
+bool home_is_hub(const char *home);
 /* The folder of the fence: from the settings, else next to the home. */
 void home_fence(const char *home, char out[PATH_MAX]);
 /* The name of the member whose settings are in that folder; "" if they cannot be read. */

@@ -7,6 +7,7 @@
 #include "cli/core/contacts/contacts.h"
 #include "cli/core/fields/period.h"
 #include "cli/core/home/home.h"
+#include "cli/core/indicators/indicators.h"
 #include "cli/core/output/clock.h"
 #include "cli/core/output/lang.h"
 #include "cli/core/output/text.h"
@@ -123,6 +124,19 @@ static int read_donor(struct stock_filters *s, const char *text, struct fault *f
 	}
 	people_close(&book);
 	return 0;
+}
+
+static int read_department(struct stock_filters *s, const char *text, struct fault *f)
+{
+	if (!home_is_hub(s->home))
+		return fault_set(f, FAULT_USAGE, "only a hub lists the stock of other workshops");
+	return area_read(s->regions, text, s->area, f);
+}
+
+static int read_region(struct stock_filters *s, const char *text, struct fault *f)
+{
+	s->regions = text;
+	return read_department(s, NULL, f);
 }
 
 #define ROW(parameter, option, letter, placeholder, kind, maximum, help, ...) \

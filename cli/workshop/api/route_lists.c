@@ -139,11 +139,12 @@ static int respond_stock(struct api_call *call, const struct stock *s, struct fa
 	json_t *devices = rows_json(&rows);
 	json_t *next = s->rest.size ? json_hex((struct span){ s->rest.bytes, s->rest.size })
 				    : json_null();
-	return api_respond_json(call, 200,
-				json_pack("{s:I, s:I, s:o, s:o, s:o}", "held", (json_int_t)s->held,
-					  "found", (json_int_t)s->found, "totals",
-					  stock_totals_json(s), "devices", devices, "next", next),
-				f);
+	return api_respond_json(
+		call, 200,
+		json_pack("{s:I, s:I, s:o, s:o, s:o, s:o*}", "held", (json_int_t)s->held, "found",
+			  (json_int_t)s->found, "totals", stock_totals_json(s), "devices", devices,
+			  "next", next, "workshops", stock_workshops_json(call->context, s)),
+		f);
 }
 
 struct device_parameters {
@@ -184,6 +185,7 @@ static int handle_devices(struct api_call *call, struct fault *f)
 	struct stock_filters filters = { 0 };
 	struct stock_query q = {
 		.filters = &filters.request,
+		.area = filters.area,
 		.most = api_number(call, "limit"),
 		.codes = !may_read_names(call),
 		.after.size = after ? strlen(after) / 2 : 0,

@@ -205,7 +205,9 @@ static void read_date(const struct lookup *k, const struct life *l, bool is_here
 static int read_row(const struct lookup *k, const struct life *l, const char *device, struct row *r,
 		    struct fault *f)
 {
-	const bool is_here = life_is_here(l) && strcmp(l->holder, k->visit->web->member) == 0;
+	const bool is_here = life_is_here(l)
+			     && (k->table->is_regional
+				 || !strcmp(l->holder, k->visit->web->member));
 	const Trac__Event *given = last_event(l, EVENT_KIND(MADE_AVAILABLE));
 	const Trac__Event *reserved = last_event(l, EVENT_KIND(RESERVED));
 	const struct life_line *user = life_hand_over(l, l->cycle_count - 1);
@@ -218,7 +220,9 @@ static int read_row(const struct lookup *k, const struct life *l, const char *de
 		read_due(p.due, r);
 	if (kind == TABLE_RESERVED && reserved)
 		read_due(reserved->reserved->expires_on, r);
-	if (is_here)
+	if (is_here && k->table->is_regional)
+		place = member_title(&k->query.view, l->holder);
+	else if (is_here)
 		place = kind == TABLE_RESERVED ? p.reserved_for : p.shelf;
 	else if (kind != TABLE_HERE && l->state == STATE_DISTRIBUTED && given)
 		place = parties_recipient_label(user ? user->input->event : given);
@@ -355,6 +359,11 @@ static const struct {
 	[TABLE_LEFT] = { N_("Left on"), N_("Recipient"), NULL },
 	[TABLE_EXPECTED] = { N_("Announced on"), N_("Donor or lot"), NULL },
 };
+
+static const char *place_title(const struct device_table *t)
+{
+	return t->is_regional ? _("Workshop") : _(titles[t->kind].place);
+}
 
 static const char *cell(const char *text)
 {
@@ -498,8 +507,9 @@ int device_table_write(struct visit *v, const struct device_table *t, struct fau
 	}
 	write_heading(v, t, "", "step", _("Stage"));
 	write_heading(v, t, "num wide", "date", _(titles[t->kind].date));
-	write_heading(v, t, "", t->kind == TABLE_HERE || t->kind == TABLE_LEFT ? "shelf" : NULL,
-		      _(titles[t->kind].place));
+	const bool has_shelf = t->kind == TABLE_HERE && !t->is_regional;
+	write_heading(v, t, "", has_shelf || t->kind == TABLE_LEFT ? "shelf" : NULL,
+		      place_title(t));
 	if (titles[t->kind].due)
 		write_heading(v, t, "", t->kind == TABLE_LENT ? "due" : NULL,
 			      _(titles[t->kind].due));
@@ -601,7 +611,7 @@ int device_table_export(struct visit *v, const struct device_table *t, struct fa
 		_("Main disk"),
 		_("Stage"),
 		_(titles[t->kind].date),
-		_(titles[t->kind].place),
+		place_title(t),
 		more ? _(more) : NULL,
 		_("Donor"),
 		_("Donor's name"),

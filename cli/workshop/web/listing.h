@@ -50,6 +50,7 @@ int search_serials(struct visit *v, const char *typed, bool to_tray, struct faul
 enum table_kind { TABLE_HERE, TABLE_RESERVED, TABLE_LENT, TABLE_LEFT, TABLE_EXPECTED };
 
 struct device_table {
+	bool is_regional; /* It has the devices of other workshops, and names their holders. */
 	enum table_kind kind;
 	const char *title; /* HTML */
 	unsigned count;

@@ -25,7 +25,7 @@ static const struct entry {
 	[WORKSHOPS] = { "/region", N_("Workshops"), ICON("geo-alt"), HUB, "" },
 	[TODO] = { "/", N_("To do"), ICON("check2-square"), WORK, "" },
 	[TRAY] = { "/tray", N_("Tray"), ICON("inbox"), BENCH, "" },
-	[DEVICES] = { "/devices", N_("Devices"), ICON("laptop"), BENCH, "/device " },
+	[DEVICES] = { "/devices", N_("Devices"), ICON("laptop"), WORK, "/device " },
 	[REQUESTS] = { "/requests", N_("Requests"), ICON("person-hearts"), BENCH,
 		       "/requests/import " },
 	[DONORS] = { "/donors", N_("Donors"), ICON("building"), BENCH, "/donors /lots " },

@@ -157,8 +157,7 @@ void web_read_node(struct web *w)
 	if (home_member_read(w->c->home, &self, &ignored) < 0)
 		return;
 	clock_set_commune(self.commune);
-	w->is_hub = self.role == TRAC__ROLE__HUB ||
-		    (self.role == TRAC__ROLE__AUTHORITY && self.address_count > 0);
+	w->is_hub = home_is_hub(w->c->home);
 	snprintf(w->member, sizeof w->member, "%s", self.name);
 	snprintf(w->title, sizeof w->title, "%s", self.title);
 }

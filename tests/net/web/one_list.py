@@ -123,7 +123,8 @@ def check_lists(shop):
         rows = shop.get(f'/devices?{address}&csv=1').splitlines()[1:]
         assert [row.split(',')[1].strip('"') for row in rows] == serials, address
     described = api.description.document['paths']['/devices']['get']['parameters']
-    assert asked == {p['name'] for p in described} - {'limit', 'after', 'year', 'month'}
+    of_hubs = {'region', 'department'}  # see tests/net/query/hub-stock.sh
+    assert asked == {p['name'] for p in described} - {'limit', 'after', 'year', 'month'} - of_hubs
     assert len(true_list({'step': 'left'})) > 512  # more than one reply of tracd
     for name, value in ('type', 'moon'), ('from', 'soon'), ('way', 'x'), ('sort', 'shelf'):
         assert api.get('/devices', 400, **{name: value})['field'] == name
