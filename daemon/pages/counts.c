@@ -122,12 +122,27 @@ static void qualify_all(const struct facts_figures *g, const char *where, struct
 	qualify_sums(g, &out->elsewhere, first, last, "", is_published);
 	for (unsigned i = 0; i < out->months; i++)
 		qualify_sums(g, &out->month[i], first + i, first + i, where, false);
-	for (unsigned year = first / 12; year <= last / 12; year++)
-		qualify_sums(g, &out->year[year - first / 12], MONTH_NUMBER(year, 1),
-			     MONTH_NUMBER(year, 12), where,
-			     has_year(g, MONTH_NUMBER(year, 1), MONTH_NUMBER(year, 12)));
+	for (unsigned year = first / 12; year <= last / 12; year++) {
+		const unsigned from = year == first / 12 ? first : MONTH_NUMBER(year, 1);
+		const unsigned to = least(last, MONTH_NUMBER(year, 12));
+		qualify_sums(g, &out->year[year - first / 12], from, to, where,
+			     has_year(g, from, to));
+	}
 	for (unsigned i = 0; i < places_number(); i++)
 		qualify_sums(g, &out->place[i], first, last, place_at(i).code, is_published);
+}
+
+bool counts_choose_published(const struct facts_figures *g, const struct counts *n,
+			     struct choice *c)
+{
+	const unsigned last = n->first + n->months - 1;
+	const unsigned year = counts_last_year(g, MONTH_NUMBER(last / 12, 12));
+	if (!year || !n->chosen.of[FACTS_GIVEN].never)
+		return false;
+	snprintf(c->period, sizeof c->period, "%04u", year % 10000);
+	c->from = MONTH_NUMBER(year, 1);
+	c->to = c->from + 11;
+	return true;
 }
 
 void counts_make(const struct facts_figures *g, const struct choice *c, struct counts *out)
@@ -144,13 +159,13 @@ void counts_make(const struct facts_figures *g, const struct choice *c, struct c
 			sums_add(&out->programme, r);
 		if (is_of(r, AREA_COUNTRY) && last <= FNE_LAST_MONTH)
 			sums_add(&out->goal, r);
-		if (is_here && r->month / 12u >= out->first / 12 && r->month / 12u * 12 < end)
-			sums_add(&out->year[r->month / 12 - out->first / 12], r);
 		if (r->month < out->first || last >= end)
 			continue;
 		add_place(out, r);
-		if (is_here)
+		if (is_here) {
 			sums_add(&out->chosen, r);
+			sums_add(&out->year[r->month / 12 - out->first / 12], r);
+		}
 		if (is_here && !r->is_year)
 			sums_add(&out->month[r->month - out->first], r);
 	}

@@ -47,6 +47,9 @@ struct counts {
 
 /* Returns the last year up to that month whose low-income counts are published, or 0. */
 unsigned counts_last_year(const struct facts_figures *g, unsigned month);
+/* If the period of `n` has no low-income count, moves the choice to the last year that has one. */
+bool counts_choose_published(const struct facts_figures *g, const struct counts *n,
+			     struct choice *c);
 void counts_make(const struct facts_figures *g, const struct choice *c, struct counts *out);
 /* A number with its status, for people: "1 234", "at least 1 234", "not yet known" or "secret". */
 const char *told_text(const struct page *p, const struct told *t, char out[NUMBER_ROOM]);

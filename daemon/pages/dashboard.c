@@ -265,17 +265,17 @@ static const char *figure_text(const struct dashboard *d, enum facts_number numb
 	return told_short(d->page, &d->counts.chosen.of[number], out);
 }
 
-static void write_last_year(const struct dashboard *d, unsigned year)
+static void write_last_year(const struct dashboard *d)
 {
 	const struct page *p = d->page;
-	struct counts *n = malloc(sizeof *n);
-	struct choice whole = d->choice;
+	struct choice year = d->choice;
 	char text[NUMBER_ROOM];
-	whole.from = MONTH_NUMBER(year, 1);
-	whole.to = whole.from + 11;
-	counts_make(d->facts, &whole, n);
-	html_write(p, say(p, " <small>Année %u\u00a0: %s</small>", " <small>Year %u: %s</small>"),
-		   year, told_short(p, &n->chosen.of[FACTS_GIVEN], text));
+	if (!counts_choose_published(d->facts, &d->counts, &year))
+		return;
+	struct counts *n = malloc(sizeof *n);
+	counts_make(d->facts, &year, n);
+	html_write(p, say(p, " <small>Année %s\u00a0: %s</small>", " <small>Year %s: %s</small>"),
+		   year.period, told_short(p, &n->chosen.of[FACTS_GIVEN], text));
 	free(n);
 }
 
@@ -286,8 +286,7 @@ static void write_publication(const struct dashboard *d)
 	const struct page *p = d->page;
 	const unsigned year = (d->counts.first + d->counts.months - 1) / 12;
 	const unsigned published = counts_last_year(d->facts, MONTH_NUMBER(year, 12));
-	if (published && d->counts.chosen.of[FACTS_GIVEN].never)
-		write_last_year(d, published);
+	write_last_year(d);
 	if (published == year)
 		return;
 	if (MONTH_NUMBER(year, 12) > d->facts->told)
@@ -303,39 +302,72 @@ static void write_publication(const struct dashboard *d)
 			   year);
 }
 
+/* Leaves the item open. `past` is NULL if there is nothing to compare with. */
+static void write_figure(const struct dashboard *d, enum facts_number number, const char *label,
+			 const struct sums *past)
+{
+	const struct told *t = &d->counts.chosen.of[number];
+	char text[NUMBER_ROOM];
+	html_write(d->page, "<li><strong%s>%s</strong> %s",
+		   !told_has_number(t)                              ? " class=\"words\""
+		   : t->is >= (told_is_exact(t) ? 1000000 : 100000) ? " class=\"long\""
+								    : "",
+		   figure_text(d, number, text), label);
+	if (past && !t->never)
+		write_change(d, t, &past->of[number]);
+}
+
+static void write_workshops(const struct dashboard *d, const struct sums *past)
+{
+	const struct page *p = d->page;
+	html_write(p, "<ul class=\"figures\">\n");
+	write_figure(d, FACTS_COLLECTED, say(p, "appareils collectés", "devices collected"), past);
+	html_write(p, "</li>\n");
+	write_figure(d, FACTS_MADE, say(p, "déclarés reconditionnés", "declared refurbished"),
+		     past);
+	html_write(p, "</li>\n");
+	write_figure(d, FACTS_OUT, say(p, "remis à des bénéficiaires", "given to recipients"),
+		     past);
+	html_write(p, "</li>\n</ul>\n");
+}
+
+/* A workshop may serve another territory, so these numbers are no part of those above. */
+static void write_households(const struct dashboard *d, const struct sums *past)
+{
+	const struct page *p = d->page;
+	char place[64];
+	html_write(p, "<section class=\"stack\"><h2>%s",
+		   say(p, "Ménages modestes, là où ils habitent\u00a0: ",
+		       "Low-income households, where they live: "));
+	html_text(p, chosen_name(d, place));
+	html_write(p, "</h2>\n<ul class=\"figures\">\n");
+	write_figure(d, FACTS_GIVEN,
+		     say(p, "appareils reçus (indicateur FNE, I03)",
+			 "devices received (FNE indicator, I03)"),
+		     past);
+	if (!d->facts->own)
+		write_publication(d);
+	if (told_has_number(&d->counts.chosen.of[FACTS_GIVEN])) {
+		html_write(p, "</li>\n");
+		write_figure(d, FACTS_ERASED,
+			     say(p, "avec effacement enregistré", "with a recorded erasure"),
+			     nullptr);
+		html_write(p, "</li>\n");
+		write_figure(d, FACTS_SURE,
+			     say(p, "avec tests et effacement enregistrés",
+				 "with recorded tests and erasure"),
+			     nullptr);
+	}
+	html_write(p, "</li>\n</ul></section>\n");
+}
+
 /* Returns whether the figures are compared with the year before. */
 static bool write_figures(const struct dashboard *d)
 {
-	static const struct {
-		enum facts_number number;
-		const char *french, *english;
-	} key[] = {
-		{ FACTS_COLLECTED, "appareils collectés", "devices collected" },
-		{ FACTS_MADE, "déclarés reconditionnés", "declared refurbished" },
-		{ FACTS_OUT, "remis à des bénéficiaires", "given to recipients" },
-		{ FACTS_GIVEN, "à des ménages modestes (indicateur FNE, I03)",
-		  "to low-income households (FNE indicator, I03)" },
-	};
-	const struct page *p = d->page;
 	struct sums past;
-	char text[NUMBER_ROOM];
 	const bool has_past = count_past(d, &past);
-	html_write(p, "<ul class=\"figures\">\n");
-	for (unsigned i = 0; i < sizeof key / sizeof *key; i++) {
-		const struct told *t = &d->counts.chosen.of[key[i].number];
-		html_write(p, "<li><strong%s>%s</strong> %s",
-			   !told_has_number(t)                              ? " class=\"words\""
-			   : t->is >= (told_is_exact(t) ? 1000000 : 100000) ? " class=\"long\""
-									    : "",
-			   figure_text(d, key[i].number, text),
-			   say(p, key[i].french, key[i].english));
-		if (has_past && !t->never)
-			write_change(d, t, &past.of[key[i].number]);
-		if (key[i].number == FACTS_GIVEN && !d->facts->own)
-			write_publication(d);
-		html_write(p, "</li>\n");
-	}
-	html_write(p, "</ul>\n");
+	write_workshops(d, has_past ? &past : nullptr);
+	write_households(d, has_past ? &past : nullptr);
 	return has_past;
 }
 
@@ -462,10 +494,6 @@ static void write_others(const struct dashboard *d)
 	} other[] = {
 		{ FACTS_MADE_SURE, "Reconditionnés, avec tests et effacement enregistrés",
 		  "Refurbished, with recorded tests and erasure" },
-		{ FACTS_ERASED, "Remis à des ménages modestes, avec effacement enregistré",
-		  "Given to low-income households, with a recorded erasure" },
-		{ FACTS_SURE, "Remis à des ménages modestes, avec tests et effacement enregistrés",
-		  "Given to low-income households, with recorded tests and erasure" },
 		{ FACTS_WASTE, "Remis à la filière des déchets (DEEE)",
 		  "Handed over as waste (WEEE)" },
 	};

@@ -2,6 +2,7 @@
 #include "daemon/pages/pages.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "daemon/pages/dashboard.h"
@@ -29,7 +30,7 @@ static void each_month(const struct download *d, write_row *write)
 	}
 }
 
-/* The whole years that the period touches. */
+/* The part of each year that is in the period. */
 static void each_year(const struct download *d, write_row *write)
 {
 	const unsigned first = d->n->first / 12, end = d->n->first + d->n->months;
@@ -151,6 +152,7 @@ static void csv_row(const struct download *d, const char *key, const char *name,
 	if (!is_withheld(&s->of[FACTS_GIVEN]))
 		write_format(out, "%llu", (unsigned long long)s->of[FACTS_GIVEN].is);
 	csv_statuses(d, s);
+	csv_numbers(d, s, 0, 1);
 	write_format(out, "\r\n");
 }
 
@@ -172,8 +174,12 @@ static void csv_head(const struct download *d, const char *key, const char *fren
 	for (unsigned i = 0; i < FACTS_NUMBERS; i++)
 		write_format(out, is_french(d) ? ";%s (statut)" : ",%s_status",
 			     is_french(d) ? column[i].french : column[i].name);
-	write_format(out, "%s\r\n", is_french(d) ? ";Remises pas encore attribuées (tout le réseau)" :
+	write_format(out, "%s", is_french(d) ? ";Remises pas encore attribuées (tout le réseau)" :
 		     ",unattributed");
+	/* The first number again, under the name that funders know. */
+	write_format(out, "%s\r\n",
+		     is_french(d) ? ";Indicateur FNE (I03), selon le domicile des ménages"
+				  : ",fne_i03");
 }
 
 void page_months_csv(const struct page *p, const struct facts_figures *g, const struct choice *c,
@@ -188,7 +194,14 @@ void page_years_csv(const struct page *p, const struct facts_figures *g, const s
 		    const struct counts *n)
 {
 	const struct download d = { p, g, c, n };
+	struct choice published = *c;
 	csv_head(&d, "year", "Année");
+	if (counts_choose_published(g, n, &published)) {
+		struct counts *of_year = malloc(sizeof *of_year);
+		counts_make(g, &published, of_year);
+		each_year(&(struct download){ p, g, &published, of_year }, csv_row);
+		free(of_year);
+	}
 	each_year(&d, csv_row);
 }
 

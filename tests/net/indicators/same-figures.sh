@@ -73,9 +73,10 @@ say "trac: 20 collected, 14 refurbished, 12 given to households, all 12 erased"
 
 say "12 of 12 would reveal everybody, so the page and all files have only a lower bound"
 page ""
-same "the page" ' 12 remis à des bénéficiaires ≥ 5 à des ménages modestes'
+same "the page" ' 12 remis à des bénéficiaires Ménages modestes, là où ils habitent'
+same "the page" ' ≥ 5 appareils reçus'
 page '&department=82'
-same "the page of Tarn-et-Garonne" ' ≥ 5 à des ménages modestes'
+same "the page of Tarn-et-Garonne" ' ≥ 5 appareils reçus'
 assert_json '.chosen | .given == 5 and .given_erased == 5 and .status.given == "at_least"' \
 	visit "$url/figures.json?period=$year"
 trac occitanie indicators --publish "$WORK/bound" --from "$year-01" --to "$year-12" >/dev/null
@@ -92,12 +93,12 @@ url=http://127.0.0.1:$(field occitanie http_port)
 wait_for 60 "all is counted" counted
 page ""
 same "the page" ' 20 appareils collectés 14 déclarés reconditionnés'
-same "the page" ' 12 remis à des bénéficiaires ≥ 12 à des ménages modestes'
-same "the page" 'ménages modestes, avec effacement enregistré ≥ 12 '
+same "the page" ' 12 remis à des bénéficiaires '
+same "the page" ' ≥ 12 appareils reçus (indicateur FNE, I03) ≥ 12 avec effacement enregistré'
 page '&department=82'
-same "the page of Tarn-et-Garonne" ' ≥ 12 à des ménages modestes'
+same "the page of Tarn-et-Garonne" 'Tarn-et-Garonne (82) ≥ 12 appareils reçus'
 page '&department=R76'
-same "the page of Occitanie" 'bénéficiaires ≥ 12 à des ménages modestes'
+same "the page of Occitanie" 'Occitanie ≥ 12 appareils reçus'
 curl -sf "$url/departments.csv?period=$year" >"$WORK/said"
 same "the CSV of the page" '31,Haute-Garonne,secret,secret,14,14,secret'
 same "the CSV of the page" '82,Tarn-et-Garonne,12,12,0,0,12'

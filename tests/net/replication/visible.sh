@@ -71,7 +71,7 @@ refused 1 'no events in a log named "la"' trac region log la
 say "the first page shows the hand-overs, but not the households"
 wait_for 20 "the hand-overs are on the page" prints '<strong>2</strong> given to recipients' first_page
 says '<strong>5</strong> devices collected' first_page
-says 'not yet known</strong> to low-income households (FNE indicator, I03)' first_page
+says 'not yet known</strong> devices received (FNE indicator, I03)' first_page
 
 exits 0 trac lac edit lac/0 donor_type=school
 shows_line '^lac/0 .*(later corrected or undone)' trac lac log --to 2025-03-05

@@ -243,7 +243,7 @@ static void a_region_states_its_own_numbers(void **state)
 	(void)state;
 	const char *page = home("period=2025&department=R76", true);
 	assert_non_null(strstr(page, "<title>Occitanie, en 2025 – "));
-	assert_non_null(strstr(page, "<strong>≥\u00a0105</strong> à des ménages modestes "
+	assert_non_null(strstr(page, "<strong>≥\u00a0105</strong> appareils reçus "
 				     "(indicateur FNE, I03)"));
 	assert_null(strstr(page, "Corse-du-Sud</a>"));
 	home("period=2025&department=R94", true);
@@ -288,7 +288,7 @@ static void few_households_are_not_told(void **state)
 	assert_non_null(strstr(written(), "Code;Département;Remis à des ménages modestes;"));
 	assert_non_null(strstr((const char *)out.data, "\r\n82;Tarn-et-Garonne;secret;"));
 	const char *page = home("period=2025&department=82", true);
-	assert_non_null(strstr(page, ">secret</strong> à des ménages modestes"));
+	assert_non_null(strstr(page, ">secret</strong> appareils reçus"));
 	p = begin(true);
 	page_json(&p, &g, &chosen, &counts);
 	assert_non_null(strstr(written(), "\"given_told\": 0, \"secret\": [\"given\", "
@@ -410,7 +410,7 @@ static void the_dashboard_opens_on_its_region_and_year(void **state)
 	assert_non_null(strstr(page, "De janvier à novembre 2026, comparé"));
 	assert_non_null(strstr(page, "<strong>29\u00a0795</strong> remis à des bénéficiaires <small>"
 				     "<b>+25\u00a0%</b> sur 2025 (23\u00a0836)"));
-	assert_non_null(strstr(page, "Les 13 départements"));
+	assert_non_null(strstr(page, "Par département de l'atelier"));
 	assert_null(strstr(page, "<title>Paris"));
 	for (unsigned i = 1; i <= 4; i++) {
 		char shape[32];
@@ -480,22 +480,51 @@ static uint64_t number_in(const char *text)
 	return n;
 }
 
+/* Returns by how much the foot of the table after that title exceeds its rows. Each row must have
+ * only one number. */
+static uint64_t table_excess(const char *page, const char *title)
+{
+	static const char cell[] = "<td class=\"num\">";
+	const char *at = strstr(page, title);
+	uint64_t sum = 0;
+	assert_non_null(at);
+	for (unsigned i = 0; i <= OCCITANIE; i++) {
+		at = strstr(at, cell) + strlen(cell);
+		assert_memory_equal(strstr(at, "</td>"), "</td></tr>", 10);
+		sum += i < OCCITANIE ? number_in(at) : 0;
+	}
+	return number_in(at) - sum;
+}
+
 /* Each département rounds its own low-income count down. */
 static void the_table_of_departments_adds_up(void **state)
 {
-	static const char cell[] = "<td class=\"num\">";
 	struct facts_figures g = region();
-	uint64_t sum[2] = { 0 };
 	(void)state;
-	const char *at = strstr(dashboard(&g, "period=2025&department=R76"), "par année terminée");
-	assert_non_null(at);
-	for (unsigned i = 0; i < 2 * (OCCITANIE + 1); i++) {
-		at = strstr(at, cell) + strlen(cell);
-		if (i < 2 * OCCITANIE)
-			sum[i % 2] += number_in(at);
-		else
-			assert_in_range(number_in(at) - sum[i % 2], 0, i % 2 * 4 * OCCITANIE);
-	}
+	const char *page = dashboard(&g, "period=2025&department=R76");
+	assert_int_equal(table_excess(page, "Par département de l'atelier"), 0);
+	assert_in_range(table_excess(page, "par département de domicile"), 0, 4 * OCCITANIE);
+	facts_figures_clear(&g);
+}
+
+/* The page opens on the past months of this year, and names the last published year. */
+static void the_yearly_download_has_the_numbers_of_its_page(void **state)
+{
+	struct facts_figures g = region();
+	struct counts *n = malloc(sizeof *n);
+	struct choice c;
+	struct fault f;
+	(void)state;
+	assert_int_equal(choice_parse("period=2026-01/2026-11&department=R76", NULL, &c, &f), 0);
+	counts_make(&g, &c, n);
+	const struct page p = begin(false);
+	page_years_csv(&p, &g, &c, n);
+	const char *last_year = strstr(written(), ",fne_i03\r\n2025,");
+	assert_non_null(last_year);
+	assert_true(strtoul(strchr(last_year + 1, ',') + 1, NULL, 10) > 0);
+	assert_non_null(strstr(last_year, ",2025,\"Occitanie\","));
+	assert_non_null(strstr(strstr(last_year, "\r\n2026,,"), ",29795,"));
+	free(n);
 	facts_figures_clear(&g);
 }
 
@@ -538,7 +567,7 @@ static void a_small_network_keeps_its_headline(void **state)
 	count(&g, &now, MONTH(2025, 3), "31", 43, 0, 43);
 	tell(&g, &now);
 	const char *page = dashboard(&g, NULL);
-	assert_non_null(strstr(page, "<strong>≥\u00a040</strong> à des ménages modestes"));
+	assert_non_null(strstr(page, "<strong>≥\u00a040</strong> appareils reçus"));
 	assert_non_null(strstr(page, "<strong>≥\u00a040</strong> appareils"));
 	assert_non_null(strstr(dashboard(&g, "period=2025-02"), "Année 2025\u00a0: ≥\u00a040"));
 	free(g.row);
@@ -840,6 +869,7 @@ int main(void)
 		cmocka_unit_test(the_dashboard_opens_where_the_first_hand_overs_are),
 		cmocka_unit_test(the_dashboard_never_shows_unknown_as_zero),
 		cmocka_unit_test(the_table_of_departments_adds_up),
+		cmocka_unit_test(the_yearly_download_has_the_numbers_of_its_page),
 		cmocka_unit_test(growth_is_shown_only_over_a_fully_recorded_period),
 		cmocka_unit_test(a_small_network_keeps_its_headline),
 		cmocka_unit_test(every_territory_has_a_map),
