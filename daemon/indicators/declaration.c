@@ -77,7 +77,8 @@ static int record(struct indicators *self, const Trac__Declaration *q, const str
 					     [SUM_FNE] = q->households } };
 	struct sending s = sending_begin(self, sent);
 	int rc = 0;
-	memcpy(row.department, d->month[0].department, sizeof row.department);
+	strncpy(row.department, d->header.n_covered ? d->month[0].department : "",
+		sizeof row.department - 1);
 	memcpy(row.destination, row.department, sizeof row.destination);
 	for (unsigned i = 0; rc == 0 && i < sent->count; i++) {
 		const Trac__HandOvers *old = sent->event[i]->hand_overs;
